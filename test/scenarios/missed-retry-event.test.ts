@@ -9,23 +9,26 @@ test.each([
   { holder: 'nobody runs it', note: undefined, ends: 'Retrying' },
   { holder: 'its worker says that it rests', note: 'Retrying', ends: 'Retrying' },
   { holder: 'a worker runs it again', note: 'Begun', ends: 'Running' },
-])('a started task whose RETRY event the operator missed is $ends if $holder', async ({ note, ends }) => {
-  const world = new RunWorld();
-  const before = await world.engine();
-  await world.begin(before, { task: 'add' });
-  const { id } = world.take();
-  const stored = (status: string) => ({
-    id,
-    text: encodeResultMeta({ id, status, resultText: nullText, dateDone: null }),
-  });
-  await world.results.store([stored('STARTED')]);
-  await world.clock.advance(100);
-  before.close();
-  await world.results.store([stored('RETRY')]);
-  const text = JSON.stringify({ attempt: note, id, task: 'add', worker: 'w@pod', retries: 0, beganAtMs: 1 });
-  if (note !== undefined)
-    await world.results.store([{ id: encodeTaskId({ ...decodeTaskId(id)!, kind: 'Record' }), text }]);
-  const driver = await world.begin(await world.engine(), { task: 'add' });
-  await world.clock.advance(12_000);
-  expect(slotStateAt(driver.run.view.state.slots, 0)).toBe(ends);
-});
+])(
+  "if the operator missed a task's RETRY event, it still finds the task's true state: $ends if $holder",
+  async ({ note, ends }) => {
+    const world = new RunWorld();
+    const before = await world.engine();
+    await world.begin(before, { task: 'add' });
+    const { id } = world.take();
+    const stored = (status: string) => ({
+      id,
+      text: encodeResultMeta({ id, status, resultText: nullText, dateDone: null }),
+    });
+    await world.results.store([stored('STARTED')]);
+    await world.clock.advance(100);
+    before.close();
+    await world.results.store([stored('RETRY')]);
+    const text = JSON.stringify({ attempt: note, id, task: 'add', worker: 'w@pod', retries: 0, beganAtMs: 1 });
+    if (note !== undefined)
+      await world.results.store([{ id: encodeTaskId({ ...decodeTaskId(id)!, kind: 'Record' }), text }]);
+    const driver = await world.begin(await world.engine(), { task: 'add' });
+    await world.clock.advance(12_000);
+    expect(slotStateAt(driver.run.view.state.slots, 0)).toBe(ends);
+  },
+);

@@ -4,8 +4,8 @@ import { RunWorld } from './run-world.ts';
 
 const named = (name: string) => ({ $result: name });
 
-describe('the name of a step', () => {
-  test("refers to the same item's step within a map's each, and to the list of results if it names the map", async () => {
+describe('a reference to a workflow step by its name', () => {
+  test("gives the current item's result for a step inside a map, and the list of all results for the map itself", async () => {
     const each = {
       chain: [
         { task: 'add', name: 'mine' },
@@ -45,15 +45,18 @@ describe('the name of a step', () => {
       element: { chain: [{ task: 'boom', name: 'it' }], onFailure: 'Continue' },
       when: '!has(steps.it.result)',
     },
-  ])('has the state Failed in conditions and gives null in arguments: $why', async ({ element, when }) => {
-    const told = { task: 'told', when: `steps.it.state == 'Failed' && ${when}` };
-    const { calls } = await ran({
-      chain: [{ task: 'add' }, element, { ...told, immutable: true, args: [[named('it')]] }],
-    });
-    expect(calls.at(-1)).toEqual(['told', [[null]]]);
-  });
+  ])(
+    'has the state Failed in `when` conditions, and is null in arguments, if the step was allowed to fail: $why',
+    async ({ element, when }) => {
+      const told = { task: 'told', when: `steps.it.state == 'Failed' && ${when}` };
+      const { calls } = await ran({
+        chain: [{ task: 'add' }, element, { ...told, immutable: true, args: [[named('it')]] }],
+      });
+      expect(calls.at(-1)).toEqual(['told', [[null]]]);
+    },
+  );
 
-  test("gives the step's input if its condition was false, and null to handlers if it was skipped", async () => {
+  test("gives the step's input if its `when` was false, and gives errbacks and `finally` tasks null if a failure skipped the step", async () => {
     const { calls } = await ran({
       chain: [
         { task: 'add', args: [5] },
@@ -71,7 +74,7 @@ describe('the name of a step', () => {
   });
 });
 
-describe('a countdown counts from when the step is due', () => {
+describe('the `countdown` of a workflow step', () => {
   test.each([
     {
       why: 'on the body of a chord',
@@ -87,24 +90,27 @@ describe('a countdown counts from when the step is due', () => {
       why: 'on a callback within each',
       spec: { map: { over: [1], each: { task: 'a', link: [{ task: 'b', countdown: '60s' }] } } },
     },
-  ])('to within 100 ms and across a restart: $why', async ({ spec }) => {
-    const world = new RunWorld();
-    const first = await world.engine();
-    await world.begin(first, spec);
-    await world.clock.advance(7_000);
-    await world.succeed(world.take(), 1);
-    await world.clock.advance(30_000);
-    first.close();
-    const driver = await world.begin(await world.engine(), spec);
-    await world.clock.advance(29_900);
-    expect(world.waiting).toEqual([]);
-    await world.clock.advance(100);
-    expect(world.waiting).toHaveLength(1);
-    await world.workAll();
-    expect((await seen(world, driver)).stage).toBe('Ended');
-  });
+  ])(
+    'starts when the previous step ends, and stays accurate to 100 ms across an operator restart: $why',
+    async ({ spec }) => {
+      const world = new RunWorld();
+      const first = await world.engine();
+      await world.begin(first, spec);
+      await world.clock.advance(7_000);
+      await world.succeed(world.take(), 1);
+      await world.clock.advance(30_000);
+      first.close();
+      const driver = await world.begin(await world.engine(), spec);
+      await world.clock.advance(29_900);
+      expect(world.waiting).toEqual([]);
+      await world.clock.advance(100);
+      expect(world.waiting).toHaveLength(1);
+      await world.workAll();
+      expect((await seen(world, driver)).stage).toBe('Ended');
+    },
+  );
 
-  test('for every member of a map of a single task', async () => {
+  test('delays the task of every item when it is set on a map', async () => {
     const world = new RunWorld();
     await world.begin(await world.engine(), { map: { task: 'a', range: 2_500, countdown: '60s' } });
     await world.clock.advance(59_900);

@@ -35,7 +35,7 @@ async function steer(world: RunWorld, driver: RunDriver, settings: object): Prom
 }
 
 describe('a map within a map', () => {
-  test('starts independently for each item, with task ids that do not depend on the order of starting', async () => {
+  test('starts separately for each outer item, and its task ids do not depend on which item starts first', async () => {
     const { world, driver } = await listed();
     const tasks = Array.from({ length: 5 }, () => world.take());
     const members = Object.fromEntries(tasks.map(({ id, args }) => [String(args), decodeTaskId(id)?.member]));
@@ -103,11 +103,11 @@ describe('a map within a map', () => {
       },
       want: [[1, null], null, [3]],
     },
-  ])('runs $why', async ({ spec, want }) => {
+  ])('returns the expected nested results when it runs $why', async ({ spec, want }) => {
     expect((await ran(spec)).stored?.result).toEqual(want);
   });
 
-  test('has batches, maxParallel and maxFailures for each item of the outer one', async () => {
+  test('applies its `batch`, `maxParallel` and `maxFailures` separately for each outer item', async () => {
     const { world, driver } = await listed({ batch: 2, maxParallel: 1, maxFailures: 1 });
     const [c, a] = [world.take(), world.take()];
     expect([c.args, a.args, world.waiting]).toEqual([[[30, 31]], [[10, 11]], []]);
@@ -122,7 +122,7 @@ describe('a map within a map', () => {
     ]);
   });
 
-  test('names the items of a failure, and retryFailed runs only that task', async () => {
+  test('reports the outer and inner item of a failed task, and `retryFailed` reruns only that task', async () => {
     const { world, driver } = await listed();
     await world.succeed(world.take(), 30);
     await world.fail(world.take());
@@ -136,13 +136,13 @@ describe('a map within a map', () => {
     expect([calls.slice(8), stored?.result]).toEqual([[['convert', [31]]], [[10, 11], [], [30, 31, 32]]]);
   });
 
-  test('is cancelled with its run', async () => {
+  test('has its queued tasks removed when its workflow is cancelled', async () => {
     const { world, driver } = await listed();
     await steer(world, driver, { cancel: true });
     expect([(await seen(world, driver)).root, world.waiting]).toEqual(['Cancelled', []]);
   });
 
-  test('recomputes a lost list only for the item that needs it', async () => {
+  test('recomputes an input list that Redis has lost only for the outer item that still needs the list', async () => {
     const world = new RunWorld();
     const spec = customers(['a', 'b'], { countdown: '1s' });
     const engine = await world.engine();
@@ -199,7 +199,7 @@ describe('a map within a map fails with TooManyMembers', () => {
     return (status.failures ?? []).map(({ type, item, message }) => [type, item, message]);
   }
 
-  test('when the run would have more than 250,000 members', async () => {
+  test('when the workflow would have more than 250,000 map items and steps in total', async () => {
     // The root, three elements for each customer, and the files.
     expect(await failures(4, 100_000, 100_000, 49_987, 1)).toEqual([
       [
@@ -210,14 +210,14 @@ describe('a map within a map fails with TooManyMembers', () => {
     ]);
   });
 
-  test('when its members cannot be numbered within a task id', async () => {
+  test('when the inner and outer item counts multiply to more positions than a task id can encode', async () => {
     expect(await failures(2_048, 8_192, 8_193)).toEqual([
       ['TooManyMembers', 1, expect.stringContaining('multiplied by those of the enclosing maps exceeds 16777216')],
     ]);
   });
 });
 
-describe('the limit on the members of a run', () => {
+describe('the limit on the total number of map items in a workflow', () => {
   async function polled(jobs: number, maxTimes: number) {
     const world = new RunWorld();
     const each = { repeat: { body: { task: 'poll' }, until: 'true', maxTimes } };
@@ -228,17 +228,17 @@ describe('the limit on the members of a run', () => {
     return (await seen(world, driver)).status;
   }
 
-  test('ignores the passes that loops reserve, so 400 items with maxTimes: 360 succeed', async () => {
+  test('does not count the possible iterations of a loop, so 400 items that each have a loop with `maxTimes: 360` succeed', async () => {
     expect(await polled(400, 360)).toMatchObject({ state: 'Succeeded', done: 401 });
   });
 
-  test("is separate from the limit on steps, whose error names the loop's maxTimes", async () => {
+  test("is separate from the limit on loop steps, whose error advises lowering the loop's `maxTimes`", async () => {
     expect((await polled(100, 10_000)).failures?.[0]?.message).toContain(
       'exceeds 2000000; lower spec.chain[1].map.each.repeat.maxTimes',
     );
   });
 
-  test("ignores the maps of a loop's earlier passes", async () => {
+  test('does not count the items of earlier attempts when a whole map is retried', async () => {
     const world = new RunWorld();
     world.slots = 1;
     const map = { task: 'boom', range: 90_000, maxParallel: 1, maxFailures: 0 };
@@ -248,8 +248,8 @@ describe('the limit on the members of a run', () => {
   });
 });
 
-describe('a checkpoint', () => {
-  test('restores which tasks of inner maps had ended', async () => {
+describe("the checkpoint (a compact copy of a run's state in the Workflow status)", () => {
+  test('restores which tasks of nested maps had ended', async () => {
     const world = new RunWorld();
     const inner = { map: { task: 'convert', range: 2 } };
     const spec = { chain: [{ map: { range: 2, each: inner } }, { task: 'last', immutable: true }] };
@@ -274,7 +274,7 @@ describe('a checkpoint', () => {
     begunAtMs: 0,
   } as const;
 
-  test('can hold 10,000 inner maps', () => {
+  test('can hold 10,000 nested maps', () => {
     const inner = Array.from(
       { length: 10_000 },
       (_, nth) => [3 + 2 * (nth ^ 5), { base: 20_003 + nth * 20, count: 20, width: 1 }] as const,
@@ -284,7 +284,7 @@ describe('a checkpoint', () => {
     expect(decodeCheckpoint(text ?? '', 'u')?.maps).toEqual(maps);
   });
 
-  test('from a release without inner maps is read, and written back unchanged', () => {
+  test('is read and written back unchanged if it comes from a version without nested maps', () => {
     const stored = 'AoHet94KAwAAAgAAAAIDBQIBAQcDAQoKAgABwAAACgoBAACPdoF-';
     const { maps, slots } = decodeCheckpoint(stored, 'u')!;
     expect([...maps]).toEqual([

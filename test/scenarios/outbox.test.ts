@@ -26,23 +26,26 @@ function flaky(world: ApartWorld) {
   return lost;
 }
 
-describe('while its broker, on another server than the results, accepts no messages, a run', () => {
+describe('while a broker that is separate from the result backend accepts no messages, a workflow run', () => {
   const bounds = [
     { what: 'waitLimit', spec: { task: 'a', waitLimit: '5s' }, type: 'WaitLimitExceeded', withinMs: 6_000 },
     { what: 'expires', spec: { task: 'a', expires: '5s' }, type: 'Expired', withinMs: 6_000 },
   ];
-  test.each(bounds)('ends when the $what of an unsent task passes', async ({ spec, type, withinMs }) => {
-    const world = new ApartWorld();
-    const { driver } = await world.begun(spec);
-    await world.clock.advance(withinMs);
-    expect(await ended(world, driver)).toMatchObject({ root: 'Failed', stage: 'Ended', reasons: [type] });
-    world.broker = 'Takes';
-    await world.clock.advance(minute);
-    expect(world.waiting).toEqual([]);
-  });
+  test.each(bounds)(
+    'fails when the `$what` of a task that could not be sent has passed',
+    async ({ spec, type, withinMs }) => {
+      const world = new ApartWorld();
+      const { driver } = await world.begun(spec);
+      await world.clock.advance(withinMs);
+      expect(await ended(world, driver)).toMatchObject({ root: 'Failed', stage: 'Ended', reasons: [type] });
+      world.broker = 'Takes';
+      await world.clock.advance(minute);
+      expect(world.waiting).toEqual([]);
+    },
+  );
 
   test.each(['Refuses', 'Hangs'] as const)(
-    'is cancelled at once, and none of its messages is sent later: %s',
+    'can be cancelled at once, and none of its messages is sent later (broker: %s)',
     async (how) => {
       const world = new ApartWorld();
       world.broker = how;
@@ -59,7 +62,7 @@ describe('while its broker, on another server than the results, accepts no messa
     },
   );
 
-  test('reaches its deadline, and its handlers end at their own limit', async () => {
+  test('is cancelled at its deadline, and ends when its unsent `finally` task times out too', async () => {
     const world = new ApartWorld();
     world.settings = { ...world.settings, deadlineMs: 5_000 };
     const { driver } = await world.begun({ ...three, finally: [{ task: 'clean' }] });
@@ -102,8 +105,8 @@ describe('while its broker, on another server than the results, accepts no messa
   });
 });
 
-describe('a message that may or may not have reached its broker', () => {
-  test('is withdrawn once its step is cancelled and the broker answers again', async () => {
+describe('a task message whose publishing the broker has not confirmed', () => {
+  test('is removed from its queue once the workflow is cancelled and the broker answers again', async () => {
     const world = new ApartWorld();
     world.broker = 'Hangs';
     const { driver } = await world.begun({ task: 'a' });
@@ -118,7 +121,7 @@ describe('a message that may or may not have reached its broker', () => {
     expect(driver.run.outbox.isEmpty).toBe(true);
   });
 
-  test('is withdrawn from its queue by a cancel if it did arrive', async () => {
+  test('is removed from its queue if it arrives after the workflow was cancelled', async () => {
     const world = new ApartWorld();
     world.broker = 'Hangs';
     const { driver } = await world.begun({ task: 'a' });
@@ -133,32 +136,35 @@ describe('a message that may or may not have reached its broker', () => {
     { of: 'its queue', queues: ['q'], left: { waiting: 0, revoked: 0 } },
     { of: 'no queue that is known today', queues: [], left: { waiting: 1, revoked: 1 } },
   ];
-  test.each(queuesOfThatDay)('keeps its ended run registered until the broker of $of answered', async (row) => {
-    const world = new ApartWorld();
-    const lost = flaky(world);
-    world.broker = 'Hangs';
-    const { engine, driver } = await world.begun({ task: 'a', waitLimit: '5s' }, { broker: lost.broker });
-    world.arrive();
-    for (const { reject } of world.hanging) reject(new Error('Command timed out'));
-    world.broker = 'Refuses';
-    await world.clock.advance(10_000);
-    expect((await seen(world, driver)).root).toBe('Failed');
-    await engine.end(driver);
-    // The next operator finds it, twice, while the broker is still away.
-    const next = await world.engine({ broker: lost.broker });
-    for (let looks = 0; looks < 2; looks += 1) {
-      const [key] = await next.registered();
-      await next.endOrphan(key!, row.queues);
-      expect(next.heldBack()).toEqual(new Map());
-    }
-    expect(world.waiting).toHaveLength(1);
-    lost.isAway = false;
-    await next.endOrphan(driver.run.key, row.queues);
-    expect(await next.registered()).toEqual([]);
-    expect({ waiting: world.waiting.length, revoked: world.revoked.size }).toEqual(row.left);
-  });
+  test.each(queuesOfThatDay)(
+    'keeps its ended run on record for cleanup until the broker answers again (message in $of)',
+    async (row) => {
+      const world = new ApartWorld();
+      const lost = flaky(world);
+      world.broker = 'Hangs';
+      const { engine, driver } = await world.begun({ task: 'a', waitLimit: '5s' }, { broker: lost.broker });
+      world.arrive();
+      for (const { reject } of world.hanging) reject(new Error('Command timed out'));
+      world.broker = 'Refuses';
+      await world.clock.advance(10_000);
+      expect((await seen(world, driver)).root).toBe('Failed');
+      await engine.end(driver);
+      // The next operator finds it, twice, while the broker is still away.
+      const next = await world.engine({ broker: lost.broker });
+      for (let looks = 0; looks < 2; looks += 1) {
+        const [key] = await next.registered();
+        await next.endOrphan(key!, row.queues);
+        expect(next.heldBack()).toEqual(new Map());
+      }
+      expect(world.waiting).toHaveLength(1);
+      lost.isAway = false;
+      await next.endOrphan(driver.run.key, row.queues);
+      expect(await next.registered()).toEqual([]);
+      expect({ waiting: world.waiting.length, revoked: world.revoked.size }).toEqual(row.left);
+    },
+  );
 
-  test('is marked when another operator resends it, so that workers check whether its task has ended', async () => {
+  test('is marked as redelivered when the next operator resends it, so that workers check whether its task has already ended', async () => {
     const world = new ApartWorld();
     world.broker = 'Hangs';
     const first = await world.begun({ task: 'a' });
@@ -194,7 +200,7 @@ describe('a message that may or may not have reached its broker', () => {
   });
 });
 
-test('a deleted run with an empty outbox ends whether or not its broker answers', async () => {
+test('a deleted run with no unsent messages is cleaned up even if its broker does not answer', async () => {
   const world = new ApartWorld();
   world.broker = 'Takes';
   const { broker } = flaky(world);
@@ -205,7 +211,7 @@ test('a deleted run with an empty outbox ends whether or not its broker answers'
   expect([await next.registered(), next.heldBack()]).toEqual([[], new Map()]);
 });
 
-describe('after a change of leader', () => {
+describe("after the operator's leader changes", () => {
   test('the former leader sends no messages of a run that its successor has ended', async () => {
     const world = new ApartWorld();
     const old = await world.begun(three);
@@ -219,7 +225,7 @@ describe('after a change of leader', () => {
     expect([world.waiting, old.driver.isConcluded]).toEqual([[], true]);
   });
 
-  test('a run that ended with its messages unsent is found ended, and they stay unsent', async () => {
+  test('the new leader does not send the unsent messages of a run that has already ended', async () => {
     const world = new ApartWorld();
     const old = await world.begun({ task: 'a', waitLimit: '5s' });
     await world.clock.advance(6_000);
@@ -231,7 +237,7 @@ describe('after a change of leader', () => {
   });
 });
 
-test('a message that was sent while its run was being read is not resent because of the stale read', async () => {
+test("a task message that reaches the broker while the operator is rereading the run's state from Redis is not sent twice", async () => {
   const world = new ApartWorld();
   world.broker = 'Hangs';
   const { driver } = await world.begun({ task: 'a' });
@@ -254,7 +260,7 @@ test('a message that was sent while its run was being read is not resent because
   expect(world.waiting).toHaveLength(1);
 });
 
-test('a message that becomes overdue while it is being sent is withdrawn as soon as it has been sent', async () => {
+test('a task message whose `waitLimit` passes while it is being published is removed from the queue as soon as it arrives', async () => {
   const world = new ApartWorld();
   world.broker = 'Hangs';
   const { driver } = await world.begun({ task: 'a', waitLimit: '5s' });
@@ -268,7 +274,7 @@ test('a message that becomes overdue while it is being sent is withdrawn as soon
   expect(world.waiting).toEqual([]);
 });
 
-test('a pending withdrawal of an ended round does not change the backpressure count of the next round', async () => {
+test('a delayed removal of messages from before `retryFailed` does not change how many messages the retried run may have queued', async () => {
   const world = new ApartWorld();
   world.slots = 1;
   world.broker = 'Hangs';
@@ -298,7 +304,7 @@ test('a pending withdrawal of an ended round does not change the backpressure co
   expect(world.waiting).toHaveLength(places);
 });
 
-describe('a broker that delivers a message before it confirms it', () => {
+describe('when the broker delivers a message to a worker before confirming the publish, the operator', () => {
   async function unconfirmed(spec: object) {
     const world = new ApartWorld();
     world.broker = 'Hangs';
@@ -310,7 +316,7 @@ describe('a broker that delivers a message before it confirms it', () => {
     return { world, driver, work };
   }
 
-  test('gets the next step of a chain at once, and each message once', async () => {
+  test('sends the next step of a chain without waiting for the confirmation, and sends each message once', async () => {
     const { world, driver, work } = await unconfirmed({ chain: three.group });
     for (const call of [0, 1, 2]) await work(call);
     expect(await ended(world, driver)).toMatchObject({ root: 'Succeeded' });
@@ -319,7 +325,7 @@ describe('a broker that delivers a message before it confirms it', () => {
     expect([world.hanging.length, driver.run.outbox.isEmpty]).toEqual([3, true]);
   });
 
-  test('is not sent the message of an ended step again when that call breaks', async () => {
+  test('does not resend the message of a finished step if the publish then times out', async () => {
     const { world, driver, work } = await unconfirmed({ chain: three.group });
     await work(0);
     world.hanging[0]!.reject(new Error('Command timed out'));
@@ -335,7 +341,7 @@ describe('a broker that delivers a message before it confirms it', () => {
     expect(driver.run.outbox.messages).toHaveLength(1);
   });
 
-  test('gets nothing more while another message of the call may not have arrived', async () => {
+  test('sends nothing more while another message of the same publish may not have arrived', async () => {
     const { world, work } = await unconfirmed({ group: [{ chain: three.group }, { task: 'd' }] });
     await work(0);
     expect(world.hanging).toHaveLength(1);

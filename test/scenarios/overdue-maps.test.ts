@@ -17,7 +17,7 @@ function countObservations({ run }: RunDriver): () => number {
 }
 
 test.each([{ waitLimit: '2s' }, { expires: '2s' }])(
-  'each member of a wide map that exceeds %o is given up once, however many passes that takes',
+  'each task of a large map that exceeds the limit %o is failed exactly once, and its message is removed from the queue',
   async (limit) => {
     const world = new RunWorld();
     world.slots = undefined;
@@ -32,7 +32,7 @@ test.each([{ waitLimit: '2s' }, { expires: '2s' }])(
   },
 );
 
-test('each message of a cancelled wide map is withdrawn once, and no worker is asked to stop it', async () => {
+test('cancelling a large map removes each queued message once, and sends no revoke to the workers', async () => {
   const world = new RunWorld();
   world.slots = 2_000;
   const driver = await world.begin(await world.engine(), { map: { task: 'add', range: members } });

@@ -20,7 +20,7 @@ function watched(world: RunWorld): { readonly sent: number[]; readonly kept: num
   return calls;
 }
 
-describe('one call of the script that advances a run', () => {
+describe('one call of the Redis script that updates a workflow run', () => {
   test('carries at most about 8 MiB of messages, and further calls carry the rest', async () => {
     const world = new RunWorld();
     const calls = watched(world);
@@ -51,7 +51,7 @@ describe('one call of the script that advances a run', () => {
   });
 });
 
-describe('a run that causes an error in the operator', () => {
+describe('a workflow run that triggers an exception in the operator', () => {
   test('reports the error, is retried at growing intervals, and does not block other runs', async () => {
     const world = new RunWorld();
     const said: object[] = [];

@@ -55,7 +55,7 @@ async function ran(spec: Written, random: RandomCanvas, holds: 'All' | 'Nothing'
   return { root: evaluation.states[0] ?? '', value: stored.result, calls: world.called.map(shownCall).sort() };
 }
 
-describe('a random canvas', () => {
+describe('a randomly generated canvas', () => {
   test.each(Array.from({ length: canvases / 20 }, (_, seed) => ({ seed })))(
     'makes exactly the calls that the manual describes, and returns the expected result (seed $seed)',
     async ({ seed }) => {

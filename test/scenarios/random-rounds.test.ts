@@ -80,7 +80,7 @@ function without(some: readonly string[], all: readonly string[]): readonly stri
   });
 }
 
-describe('a random canvas that is cancelled and run again', () => {
+describe('a randomly generated canvas that is cancelled and then retried', () => {
   test.each(Array.from({ length: 12 }, (_, seed) => ({ seed })))(
     'ends as it would have without the cancel, and calls no succeeded task twice (seed $seed)',
     async ({ seed }) => {

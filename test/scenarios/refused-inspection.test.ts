@@ -6,7 +6,7 @@ test.each([
   { why: 'the account lacks the permission', refusal: { isForbidden: true } },
   { why: 'its key holds no list', refusal: { isRefusal: true } },
 ])(
-  'a task lost from one queue runs again although another queue cannot be inspected, because $why',
+  'a task lost from one queue is sent again even if the broker refuses queries about another queue because $why',
   async ({ refusal }) => {
     const world = new RunWorld();
     const { router } = world;

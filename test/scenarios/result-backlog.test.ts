@@ -44,8 +44,8 @@ function holdBack(world: RunWorld, uid?: string): () => void {
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-describe('results that the engine has not processed yet', () => {
-  test('stay in the store once the memory budget is used up, and are fetched when memory is free', async () => {
+describe('task results that the operator has not processed yet', () => {
+  test("stay in Redis once the operator's memory budget is used up, and are fetched when memory is free", async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, wide);
@@ -63,7 +63,7 @@ describe('results that the engine has not processed yet', () => {
     expect(read.length).toBeLessThan(members + 10);
   });
 
-  test('are not taken from notifications beyond the budget either, and a later poll finds them', async () => {
+  test('are not kept from pub/sub notifications once the memory budget is used up, and a later poll finds them', async () => {
     const world = new RunWorld();
     const { results, read } = watched(world);
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), wide);
@@ -76,7 +76,7 @@ describe('results that the engine has not processed yet', () => {
     expect(read.length).toBeGreaterThan(20);
   });
 
-  test('are evicted for those of other runs if their own run is stalled', async () => {
+  test('are evicted from memory if their run is stalled, so that other runs can continue', async () => {
     const world = new RunWorld();
     const { results } = watched(world);
     const engine = await world.engine({ results, unprocessedResultBytes });
@@ -96,7 +96,7 @@ describe('results that the engine has not processed yet', () => {
     expect(stage(stuck)).toBe('Ended');
   });
 
-  test('use no memory once their run has been stopped', async () => {
+  test("take none of the operator's memory budget once their run has been stopped", async () => {
     const world = new RunWorld();
     const engine = await world.engine({ unprocessedResultBytes });
     const stopped = await world.begin(engine, wide);
@@ -109,7 +109,7 @@ describe('results that the engine has not processed yet', () => {
     expect(stage(driver)).toBe('Ended');
   });
 
-  test('use no memory once their run has ended', async () => {
+  test("take none of the operator's memory budget once their run has ended", async () => {
     const world = new RunWorld();
     const engine = await world.engine({ unprocessedResultBytes });
     const over = await world.begin(engine, wide);
@@ -128,8 +128,8 @@ describe('results that the engine has not processed yet', () => {
 
 const megabyte = 'x'.repeat(1024 * 1024 - 2);
 
-describe('a result above the size limit of a run', () => {
-  test('is refused by its stored length, and never fetched', async () => {
+describe("a stored task result that looks larger than a workflow's size limit", () => {
+  test('fails its step with ResultTooLarge based on its stored length, without being fetched', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, { chain: [{ task: 'a', onFailure: 'Continue' }, { task: 'b' }] });
@@ -147,7 +147,7 @@ describe('a result above the size limit of a run', () => {
     expect(world.take()).toMatchObject({ task: 'b', args: [null] });
   });
 
-  test('is fetched if its stored length is inconclusive, as with many children', async () => {
+  test("is fetched and accepted if the excess may be only metadata, such as Celery's `children`", async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, { task: 'a' });
@@ -163,7 +163,7 @@ describe('a result above the size limit of a run', () => {
     expect([stage(driver), driver.run.view.evaluation.states[0], read[0]]).toEqual(['Ended', 'Succeeded', text.length]);
   });
 
-  test('is not fetched and fails as too large even if only its metadata is huge', async () => {
+  test('fails with ResultTooLarge without being fetched if its metadata alone is huge (17 MiB)', async () => {
     const world = new RunWorld();
     const { results, read } = watched(world);
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), { task: 'a' });
@@ -180,19 +180,27 @@ describe('a result above the size limit of a run', () => {
 test.each([
   { what: 'is logged as a warning', isClosed: false, warned: ['could not poll for task results; trying again'] },
   { what: 'is not logged as a warning if the engine was closed meanwhile', isClosed: true, warned: [] },
-])('a failed poll for results $what', async ({ isClosed, warned }) => {
-  const world = new RunWorld();
-  const { results } = watched(world);
-  const warnings: string[] = [];
-  const nothing = (): void => undefined;
-  const log = { debug: nothing, info: nothing, error: nothing, warn: (_: object, text: string) => warnings.push(text) };
-  const engine = await world.engine({ results, log });
-  await world.begin(engine, { task: 'a' });
-  const glance = Promise.withResolvers<never>();
-  results.preview = () => glance.promise;
-  await world.clock.advance(11_000);
-  if (isClosed) engine.close();
-  glance.reject(new Error('Connection is closed.'));
-  await settle();
-  expect(warnings).toEqual(warned);
-});
+])(
+  "the operator's polling for task results logs only relevant failures: a failed poll $what",
+  async ({ isClosed, warned }) => {
+    const world = new RunWorld();
+    const { results } = watched(world);
+    const warnings: string[] = [];
+    const nothing = (): void => undefined;
+    const log = {
+      debug: nothing,
+      info: nothing,
+      error: nothing,
+      warn: (_: object, text: string) => warnings.push(text),
+    };
+    const engine = await world.engine({ results, log });
+    await world.begin(engine, { task: 'a' });
+    const glance = Promise.withResolvers<never>();
+    results.preview = () => glance.promise;
+    await world.clock.advance(11_000);
+    if (isClosed) engine.close();
+    glance.reject(new Error('Connection is closed.'));
+    await settle();
+    expect(warnings).toEqual(warned);
+  },
+);

@@ -18,13 +18,13 @@ const tasks = {
 
 const ran = (...chain: object[]) => runWorkflow({ chain }, { tasks });
 
-describe('a field of a named result', () => {
-  test('is substituted in arguments at any depth', async () => {
+describe("a reference to a field of an earlier step's result, such as `data.rows`,", () => {
+  test("is replaced by the field's value at any depth of a task's arguments", async () => {
     const run = await ran(data, told(of('data.rows'), { at: [of('data.the-source.url')] }, of('data.the-source.none')));
     expect(run.result).toEqual([[1, 2, 3], { at: ['u'] }, null]);
   });
 
-  test("refers to the same item's result within a map", async () => {
+  test("reads the current item's result when used inside a map", async () => {
     const each = { chain: [{ task: 'same', name: 'mine' }, told(of('mine.id'))] };
     const run = await ran({ map: { each, over: [{ id: 1 }, { other: 0, id: 22 }] } });
     expect(run.result).toEqual([[1], [22]]);
@@ -34,7 +34,7 @@ describe('a field of a named result', () => {
     { why: 'was allowed to fail', element: { task: 'boom', onFailure: 'Continue' } },
     { why: 'ends with such a step', element: { chain: [{ task: 'boom', onFailure: 'Continue' }] } },
     { why: 'was passed over without an input', element: { task: 'load', when: 'false' } },
-  ])('is null if the step $why', async ({ element }) => {
+  ])('is null if the referenced step has no result because it $why', async ({ element }) => {
     expect((await ran({ ...element, name: 'it' }, told(of('it.a.b')))).result).toEqual([null]);
   });
 
@@ -44,15 +44,18 @@ describe('a field of a named result', () => {
     { element: data, name: 'data.rows.0', says: 'data.rows is a list, and only an object has fields' },
     { element: { group: [{ task: 'load' }], name: 'all' }, name: 'all.rows', says: 'the result of all is a list' },
     { element: { task: 'same', args: [null], name: 'it' }, name: 'it.rows', says: 'the result of it is null' },
-  ])('fails the step that uses it if it does not exist: $says', async ({ element, name, says }) => {
-    const run = await ran(element, told(of(name)));
-    expect(run.failures).toMatchObject([{ path: 'spec.chain[1]', type: 'NoSuchField' }]);
-    expect(run.message).toContain(`{$result: ${name}} cannot be resolved: ${says}`);
-    expect(run.callsOf('tell')).toEqual([]);
-  });
+  ])(
+    'fails the referring step with NoSuchField if the field does not exist: $says',
+    async ({ element, name, says }) => {
+      const run = await ran(element, told(of(name)));
+      expect(run.failures).toMatchObject([{ path: 'spec.chain[1]', type: 'NoSuchField' }]);
+      expect(run.message).toContain(`{$result: ${name}} cannot be resolved: ${says}`);
+      expect(run.callsOf('tell')).toEqual([]);
+    },
+  );
 });
 
-describe('a map over a named result', () => {
+describe("a map whose input refers to an earlier step's result by name", () => {
   const doubled = (name: string, more = {}) => ({ map: { task: 'double', over: of(name), ...more } });
 
   test.each([
@@ -78,7 +81,7 @@ describe('a map over a named result', () => {
       chain: [data, told('input'), { ...doubled('data.rows'), when: 'result[0] != "input"' }],
       result: ['input'],
     },
-  ])('takes $why', async ({ chain, result }) => {
+  ])('runs over the referenced list, in the case of $why', async ({ chain, result }) => {
     expect((await ran(...chain)).result).toEqual(result);
   });
 
@@ -90,7 +93,7 @@ describe('a map over a named result', () => {
       name: 'it',
       type: 'NotAList',
     },
-  ])('fails with $type for $name', async ({ before, name, type }) => {
+  ])('fails if the reference gives no list: $type for `$name`', async ({ before, name, type }) => {
     const run = await ran(before, doubled(name));
     expect(run.failures).toContainEqual(expect.objectContaining({ path: 'spec.chain[1]', type }));
   });

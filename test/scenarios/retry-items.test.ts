@@ -33,8 +33,8 @@ async function again(
 const checked = { map: { task: 'check', maxFailures: 2 } };
 const note = { task: 'note', immutable: true };
 
-describe('retryItems', () => {
-  test('reruns only the failed items and then the steps after the map, each time that items fail', async () => {
+describe('retrying a workflow with `retryItems`', () => {
+  test('reruns only the failed items of a map and then the steps after the map, and can be repeated', async () => {
     const { run, bad } = await ran({ chain: [{ task: 'list' }, checked, { task: 'same' }], finally: [note] }, 2, 4);
     expect(run.result).toEqual([1, null, 3, null, 5]);
     expect(await again(run, 'retryFailed')).toEqual([]);
@@ -47,7 +47,7 @@ describe('retryItems', () => {
     expect(await again(run)).toEqual([]);
   });
 
-  test('joins the new results with those in the value store', async () => {
+  test('merges the new results with earlier large results that are kept outside Redis', async () => {
     let isBad = true;
     const make = (items: number[]) => {
       if (isBad && items.includes(2)) throw new RangeError('bad');
@@ -133,7 +133,7 @@ describe('retryItems', () => {
       calls: ['check 3', 'same [1,2,3,4,5]', 'check 3'],
       result: 3,
     },
-  ])('runs $why', async ({ spec, calls, result }) => {
+  ])('reruns exactly the work that a failed map item affects: $why', async ({ spec, calls, result }) => {
     const { run, bad } = await ran(spec, 3);
     bad.clear();
     expect(await again(run)).toEqual(calls);
@@ -141,7 +141,7 @@ describe('retryItems', () => {
   });
 });
 
-describe('maxFailures in items', () => {
+describe('a `maxFailures` that is given in items, such as "4 items"', () => {
   // The batches of 4 have 4, 4 and 2 items.
   test.each([
     { maxFailures: '4 items', bad: [0, 1], says: '2 of 3 tasks succeeded' },
@@ -154,14 +154,14 @@ describe('maxFailures in items', () => {
     { maxFailures: '1 item', bad: [0, 4], map: { task: 'check' }, says: '2 of 10 items failed' },
     { maxFailures: '4 items', bad: [0], map: { task: 'check', chunk: 5 }, says: '5 of 10 items failed' },
   ])(
-    '$maxFailures with failures at $bad: $says',
+    'decides whether a map fails by counting items, not batches: $maxFailures with failing items $bad gives $says',
     async ({ maxFailures, bad, says, map = { task: 'checkAll', batch: 4 } }) => {
       const { run } = await ran({ map: { ...map, range: 10, maxFailures } }, ...bad);
       expect(run.message).toContain(says);
     },
   );
 
-  test('counts the items of a cached map in the batches that its misses form, and these run again', async () => {
+  test('counts only the uncached items of a failed batch, and `retryItems` reruns just those items', async () => {
     const [cache, calls] = [newCache(), [] as number[][]];
     let bad = 3;
     const checkAll = (values: number[]): number[] => {
@@ -184,7 +184,7 @@ describe('maxFailures in items', () => {
   });
 });
 
-test('retrySetup gives a restarted element its input again, and leaves the other items alone', async () => {
+test("retrying with `retrySetup` restarts a failed map item's chain from its original input, and leaves the other items alone", async () => {
   const each = { chain: [{ task: 'same' }, { task: 'check' }], finally: [note] };
   const { run, bad } = await ran({ chain: [{ task: 'list' }, { map: { each } }] }, 2);
   bad.clear();

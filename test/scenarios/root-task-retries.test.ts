@@ -11,23 +11,26 @@ test.each([
   [['ValueError'], 'SUCCESS'],
   [['ValueError', 'ValueError'], 'FAILURE'],
   [['KeyError'], 'FAILURE'],
-])('the caller of a single task that raises %j sees only the final %s', async (errors, end) => {
-  const world = new RunWorld();
-  const retry = { maxRetries: 1, backoff: '1s', for: ['ValueError'] };
-  const driver = await world.begin(await world.engine(), { task: 'add', retry });
-  const shownId = async () => (await seen(world, driver)).status.resultTaskId ?? '';
-  const awaited = await shownId();
-  for (const error of errors) {
-    await world.fail(world.take(), error);
-    await world.clock.advance(3_000);
-    expect((await world.results.read([awaited]))[0] !== undefined).toBe(driver.isConcluded);
-  }
-  await world.workAll();
-  const texts = await world.results.read([awaited, await shownId()]);
-  expect(texts.map((text) => statusOf(text ?? ''))).toEqual([end, end]);
-});
+])(
+  'the caller of a one-task workflow with `retry` sees no outcome before the final one: errors %j end in %s',
+  async (errors, end) => {
+    const world = new RunWorld();
+    const retry = { maxRetries: 1, backoff: '1s', for: ['ValueError'] };
+    const driver = await world.begin(await world.engine(), { task: 'add', retry });
+    const shownId = async () => (await seen(world, driver)).status.resultTaskId ?? '';
+    const awaited = await shownId();
+    for (const error of errors) {
+      await world.fail(world.take(), error);
+      await world.clock.advance(3_000);
+      expect((await world.results.read([awaited]))[0] !== undefined).toBe(driver.isConcluded);
+    }
+    await world.workAll();
+    const texts = await world.results.read([awaited, await shownId()]);
+    expect(texts.map((text) => statusOf(text ?? ''))).toEqual([end, end]);
+  },
+);
 
-test('a run keeps the task id that an earlier release has shown for it', async () => {
+test("a Workflow's status keeps the `resultTaskId` that an earlier operator version reported", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { task: 'add', retry: { maxRetries: 1 } });
   const previous = { resultTaskId: rootIdOf(driver.run.identity) };

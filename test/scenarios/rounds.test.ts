@@ -21,8 +21,8 @@ async function configure(world: RunWorld, driver: RunDriver, settings: Partial<R
 
 const clean = { finally: [{ task: 'clean' }] };
 
-describe('a new round after retryFailed', () => {
-  test('runs only the failed tasks and those that they kept from running', async () => {
+describe('retrying a workflow with `retryFailed`', () => {
+  test('runs only the failed tasks and the tasks that their failure blocked', async () => {
     const chain = [{ task: 'add', args: [1] }, { task: 'boom' }, { task: 'add' }];
     const { world, driver } = await begun({ chain, ...clean });
     await world.workAll();
@@ -35,7 +35,7 @@ describe('a new round after retryFailed', () => {
     expect([root, stage, status.round, names]).toEqual(['Succeeded', 'Ended', 1, ['boom', 'add', 'clean']]);
   });
 
-  test("keeps the step before a map that got no list, and stores its outcome under the new round's id", async () => {
+  test('does not rerun a succeeded step that returned no list for the next map, so the retry is recorded as failed with NotAList', async () => {
     const { world, driver } = await begun({ chain: [{ task: 'x' }, { map: { task: 'add' } }] });
     await world.succeed(world.take(), 5);
     await configure(world, driver, { retryFailed: 1 });
@@ -44,7 +44,7 @@ describe('a new round after retryFailed', () => {
     expect(stored).toMatchObject({ status: 'FAILURE', result: { exc_type: 'NotAList' } });
   });
 
-  test('waits while cancel is still set, and begins once it is unset', async () => {
+  test('waits while `cancel` is still set, and begins once `cancel` is unset', async () => {
     const { world, driver } = await begun({ chain: [{ task: 'a' }, { task: 'b' }], ...clean });
     await configure(world, driver, { cancel: true });
     await world.workAll();
@@ -64,7 +64,7 @@ describe('a new round after retryFailed', () => {
     expect([root, stage, status.round, names]).toEqual(['Succeeded', 'Ended', 1, ['clean', 'a', 'b', 'clean']]);
   });
 
-  test('can follow an exceeded deadline if the deadline is extended', async () => {
+  test('resumes a run that exceeded its deadline, if the deadline is extended', async () => {
     const spec = { chain: [{ task: 'a' }, { task: 'b' }], ...clean };
     const { world, driver } = await begun(spec, { deadlineMs: 60_000 });
     await world.succeed(world.take(), 1);
@@ -77,7 +77,7 @@ describe('a new round after retryFailed', () => {
     expect([root, names]).toEqual(['Succeeded', ['a', 'clean', 'b', 'clean']]);
   });
 
-  test("sleeps until its deadline even if the run's clock is ahead of that of Redis", async () => {
+  test("waits for the new deadline without busy-looping, even if the run's clock is ahead of Redis's", async () => {
     const { world, driver } = await begun({ task: 'a' });
     await world.fail(world.take());
     const after = vi.spyOn(world.clock, 'after');
@@ -106,7 +106,7 @@ describe('a new round after retryFailed', () => {
     expect(names).toEqual(['a', 'b', 'clean', 'b', 'clean', 'b', 'clean', 'b', 'clean']);
   });
 
-  test('that is requested during the run begins after its end, and three more requests start only one round', async () => {
+  test('takes effect only after the run has ended, and three requests made meanwhile start only one retry', async () => {
     const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
     const [a, b] = [world.take(), world.take()];
     await world.succeed(a, 1);
@@ -118,7 +118,7 @@ describe('a new round after retryFailed', () => {
     expect([root, stage, stored?.result]).toEqual(['Succeeded', 'Ended', [1, 2]]);
   });
 
-  test('reruns the failed members of a map, and only the failed steps within each', async () => {
+  test('reruns only the failed items of a map, and only the failed steps within each item', async () => {
     const each = { chain: [{ task: 'one' }, { task: 'two', linkError: [{ task: 'told' }] }] };
     const { world, driver } = await begun({ map: { each, over: [1, 2, 3] } });
     for (const taken of [world.take(), world.take(), world.take()]) await world.succeed(taken, taken.args[0]);
@@ -135,7 +135,7 @@ describe('a new round after retryFailed', () => {
     expect((await seen(world, driver)).stored?.result).toEqual([10, 20, 30]);
   });
 
-  test('reruns neither a task that failed with onFailure: Continue nor its errback', async () => {
+  test('reruns neither a task that failed with `onFailure: Continue` nor its errback', async () => {
     const group = [{ task: 'boom', onFailure: 'Continue', linkError: [{ task: 'told' }] }, { task: 'bad' }];
     const { world, driver } = await begun({ group });
     await world.fail(world.take());
@@ -148,7 +148,7 @@ describe('a new round after retryFailed', () => {
     expect(stored?.result).toEqual([null, 0]);
   });
 
-  test('evaluates conditions again', async () => {
+  test('evaluates `when` conditions again', async () => {
     const chain = [{ task: 'x' }, { group: [{ task: 'a', when: 'result > 1' }, { task: 'bad' }] }];
     const { world, driver } = await begun({ chain });
     await world.succeed(world.take(), 'no number');
@@ -163,7 +163,7 @@ describe('a new round after retryFailed', () => {
     expect([root, names]).toEqual(['Failed', ['x', 'bad', 'bad']]);
   });
 
-  test('does not begin if the run has succeeded', async () => {
+  test('does nothing if the run has succeeded', async () => {
     const { world, driver } = await begun({ task: 'a', ...clean });
     await world.workAll();
     await configure(world, driver, { retryFailed: 1 });
@@ -172,39 +172,45 @@ describe('a new round after retryFailed', () => {
   });
 });
 
-describe('an outcome from an earlier round', () => {
-  test.each(['fail', 'succeed'] as const)('is ignored if it arrives late: %s', async (how) => {
-    const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
-    const [a, b] = [world.take(), world.take()];
-    await configure(world, driver, { cancel: true });
-    await world.revoke(a);
-    await world.clock.advance(31_000);
-    await configure(world, driver, { cancel: false, retryFailed: 1 });
-    expect(driver.run.identity.round).toBe(1);
-    await (how === 'fail' ? world.fail(b) : world.succeed(b, 99));
-    const [again, other] = [world.take(), world.take()];
-    await world.succeed(again, 1);
-    await world.succeed(other, 2);
-    expect((await seen(world, driver)).stored?.result).toEqual([1, 2]);
-  });
+describe('the outcome of a task that was sent before its workflow was retried', () => {
+  test.each(['fail', 'succeed'] as const)(
+    'is ignored if it arrives after the retry has begun (outcome: %s)',
+    async (how) => {
+      const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
+      const [a, b] = [world.take(), world.take()];
+      await configure(world, driver, { cancel: true });
+      await world.revoke(a);
+      await world.clock.advance(31_000);
+      await configure(world, driver, { cancel: false, retryFailed: 1 });
+      expect(driver.run.identity.round).toBe(1);
+      await (how === 'fail' ? world.fail(b) : world.succeed(b, 99));
+      const [again, other] = [world.take(), world.take()];
+      await world.succeed(again, 1);
+      await world.succeed(other, 2);
+      expect((await seen(world, driver)).stored?.result).toEqual([1, 2]);
+    },
+  );
 
-  test.each(['fail', 'succeed'] as const)('is ignored if it arrives just as the new round begins: %s', async (how) => {
-    const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
-    const [a, b] = [world.take(), world.take()];
-    await configure(world, driver, { cancel: true });
-    await world.revoke(a);
-    await world.clock.advance(31_000);
-    world.settings = { ...world.settings, cancel: false, retryFailed: 1 };
-    driver.configure(world.settings);
-    await (how === 'fail' ? world.fail(b) : world.succeed(b, 99));
-    expect(world.waiting).toHaveLength(2);
-    await world.workAll();
-    expect((await seen(world, driver)).stored?.result).toEqual([0, 0]);
-  });
+  test.each(['fail', 'succeed'] as const)(
+    'is ignored if it arrives just as the retry begins (outcome: %s)',
+    async (how) => {
+      const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
+      const [a, b] = [world.take(), world.take()];
+      await configure(world, driver, { cancel: true });
+      await world.revoke(a);
+      await world.clock.advance(31_000);
+      world.settings = { ...world.settings, cancel: false, retryFailed: 1 };
+      driver.configure(world.settings);
+      await (how === 'fail' ? world.fail(b) : world.succeed(b, 99));
+      expect(world.waiting).toHaveLength(2);
+      await world.workAll();
+      expect((await seen(world, driver)).stored?.result).toEqual([0, 0]);
+    },
+  );
 });
 
-describe('tasks that end in the same tick in which a round begins', () => {
-  test('are shown with the id of the round in which each of them ended', async () => {
+describe('tasks that end in the same instant in which their workflow is retried', () => {
+  test('each appear in the status with the task id under which they actually ran', async () => {
     const { world, driver } = await begun({ group: [{ task: 'a' }, { task: 'b' }] });
     const [a, b] = [world.take(), world.take()];
     await world.succeed(a, 1);
@@ -234,7 +240,7 @@ describe('a custom state that a task has reported', () => {
       spec: { task: 'a' },
       next: (world: RunWorld, driver: RunDriver) => configure(world, driver, { retryFailed: 1 }),
     },
-  ])("is not shown for the task's next $why", async ({ spec, next }) => {
+  ])('is no longer shown once the task runs again in a new $why', async ({ spec, next }) => {
     const { world, driver } = await begun(spec);
     const first = world.take();
     await tell(world, first, 'LOADING');

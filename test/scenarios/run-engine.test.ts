@@ -28,8 +28,8 @@ async function rootResult(world: RunWorld, driver: RunDriver): Promise<unknown> 
   return text === undefined ? undefined : (JSON.parse(text) as { result: unknown }).result;
 }
 
-describe('a run', () => {
-  test('sends its steps one by one, and stores its result under the root id', async () => {
+describe('a workflow run', () => {
+  test("sends the steps of a chain one by one, and stores the final result under the run's own task id", async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), chain);
     await world.workAll();
@@ -38,7 +38,7 @@ describe('a run', () => {
     expect(await rootResult(world, driver)).toBe(6);
   });
 
-  test('publishes nothing before it is released', async () => {
+  test('publishes no task until the operator has allowed it to start', async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
     await world.clock.advance(10_000);
@@ -48,7 +48,7 @@ describe('a run', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('makes no further pass while nothing happens, however often its observers release it', async () => {
+  test('is not re-evaluated while nothing happens, however often it is told that it may start', async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
     let looks = 0;
@@ -61,7 +61,7 @@ describe('a run', () => {
     expect(looks).toBe(1);
   });
 
-  test('continues when every notification is lost, because polling finds the results', async () => {
+  test('continues when every result notification is lost, because polling finds the results', async () => {
     const world = new RunWorld();
     const deaf = new MemoryResultStore();
     const results = Object.assign(Object.create(world.results) as MemoryResultStore, {
@@ -103,7 +103,7 @@ describe('a run', () => {
     expect(Math.max(...fetched)).toBeLessThan(10_000_000);
   });
 
-  test('resumes under another operator, with what was stored meanwhile, and calls nothing twice', async () => {
+  test('resumes under another operator with the results stored in between, and calls no task twice', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, chain);
@@ -129,7 +129,7 @@ describe('a run', () => {
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('waits for an unreachable store, and writes once when the store is back', async () => {
+  test('waits while Redis is unreachable, and then continues without calling any task twice', async () => {
     const world = new RunWorld();
     const { store } = world;
     let isAway = false;
@@ -159,7 +159,7 @@ describe('a run', () => {
     expect(world.calls).toEqual(['add', 'add', 'add']);
   });
 
-  test('applies a write only once if the reply to it was lost', async () => {
+  test("sends its next step only once if Redis's reply to a state update was lost", async () => {
     const world = new RunWorld();
     const { store } = world;
     let loseNext = false;
@@ -185,8 +185,8 @@ describe('a run', () => {
   });
 });
 
-describe('a lost message', () => {
-  test('is resent as a new attempt after two checks have found it missing', async () => {
+describe('a workflow task whose message is missing from the broker', () => {
+  test('is resent with a new task id after two checks have found the message missing', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', args: [4] });
     const lost = world.take();
@@ -201,7 +201,7 @@ describe('a lost message', () => {
     expect(await rootResult(world, driver)).toBe(4);
   });
 
-  test('is not assumed while the broker refuses the message, which waits in the outbox', async () => {
+  test('is not treated as lost while the operator is still retrying a publish that the broker rejects', async () => {
     const world = new RunWorld();
     const { router } = world;
     world.router = (...asked) => ({ ...(router(...asked) as Route), broker: 'other', sentBy: 'Outbox' });
@@ -219,7 +219,7 @@ describe('a lost message', () => {
     expect(await rootResult(world, driver)).toBe(4);
   });
 
-  test('is given up after the maximum number of losses, and the errback is called', async () => {
+  test('fails with WorkerLost after the maximum number of losses, and its errback is called', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', linkError: [{ task: 'told' }] });
     for (let attempt = 0; attempt <= 3; attempt += 1) {
@@ -235,7 +235,7 @@ describe('a lost message', () => {
     expect(driver.run.view.evaluation.states[0]).toBe('Failed');
   });
 
-  test('keeps a result that arrives late, and the run does not wait for the newer attempt', async () => {
+  test("succeeds if the original's result arrives late, without waiting for the resent copy", async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), chain);
     const slow = world.take();
@@ -252,7 +252,7 @@ describe('a lost message', () => {
     { where: 'one that is gone', now: { reason: 'NoQueue', message: 'no TaskQueue takes task add' } },
   ];
   test.each(whereItWent)(
-    'of $where fails if its worker recorded that it leaves no result, even if the operator missed that event',
+    'fails with NoResult, and is not resent, if its worker recorded that it ended without a result (queue: $where)',
     async ({ now }) => {
       const world = new RunWorld();
       const { router } = world;
@@ -272,7 +272,7 @@ describe('a lost message', () => {
     },
   );
 
-  test('is left to the workers if they keep no in-flight record for its queue', async () => {
+  test('is not resent if the workers of its queue do not record which messages they hold', async () => {
     const world = new RunWorld();
     const router = world.router;
     world.router = (task, queue) => ({ ...router(task, queue), isWatched: false });
@@ -285,7 +285,7 @@ describe('a lost message', () => {
 });
 
 describe('under faults', () => {
-  test('a step without a route waits, reports why, and is sent once there is a route', async () => {
+  test('a workflow step that no queue accepts waits, reports why, and is sent once a queue accepts it', async () => {
     const world = new RunWorld();
     const { router } = world;
     world.router = () => ({ reason: 'NoQueue', message: 'no TaskQueue takes task add' });
@@ -299,7 +299,7 @@ describe('under faults', () => {
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('a run whose state Redis has lost is written back, and continues in a new round', async () => {
+  test("a run whose state Redis has lost is restored from the operator's memory, and finishes without repeating a task", async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), chain);
     const first = world.take();
@@ -312,7 +312,7 @@ describe('under faults', () => {
     expect(world.calls).toEqual(['add', 'add', 'add']);
   });
 
-  test('a run that began with another spec is not touched', async () => {
+  test('a run whose spec has changed since it began stops with SpecChanged, and sends nothing', async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, chain);
@@ -323,7 +323,7 @@ describe('under faults', () => {
     expect(world.waiting).toEqual([]);
   });
 
-  test('a handler that no worker runs does not keep the run from ending', async () => {
+  test('a callback that no worker picks up times out, so the run still ends', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', link: [{ task: 'told' }] });
     await world.succeed(world.take(), 1);
@@ -335,7 +335,7 @@ describe('under faults', () => {
     expect(driver.run.view.evaluation.states[0]).toBe('Succeeded');
   });
 
-  test("deleting a Workflow withdraws its queued tasks and removes the run's state", async () => {
+  test("deleting a Workflow removes its queued tasks from the broker, and the run's state from Redis", async () => {
     const world = new RunWorld();
     const engine = await world.engine();
     const driver = await world.begin(engine, { group: [{ task: 'add' }, { task: 'add' }] });
@@ -349,7 +349,7 @@ describe('under faults', () => {
   });
 });
 
-test('applying the same settings to a run again triggers no pass of the engine', async () => {
+test('applying unchanged settings to a workflow run does not make the operator re-evaluate the run', async () => {
   const world = new RunWorld();
   let looks = 0;
   const driver = await world.begin(await world.engine(), { task: 'add' });

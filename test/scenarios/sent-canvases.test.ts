@@ -25,16 +25,16 @@ async function messagesOf(workflow: Workflow, route: Partial<Route> = {}): Promi
   return (await rawMessagesOf(planOf(workflow), route)).map(decoded);
 }
 
-test('the arguments of a sent canvas reach its tasks unchanged', async () => {
+test('the arguments of a canvas sent by a Celery client reach its tasks unchanged', async () => {
   const args = '[100.0, {"name": 1, "2": 2, "1": 3}, 1180591620717411303424, NaN, {"$result": "x"}, "\\ud800"]';
   const [message] = await messagesOf(sent(`{"task": "a", "args": ${args}, "kwargs": {"z": -0.0, "a": null}}`));
   expect(message).toMatchObject({ argsText: args, kwargsText: '{"z":-0.0,"a":null}' });
 });
 
-describe('headers', () => {
+describe('in a canvas sent by a Celery client, custom headers', () => {
   const json = (fields: object) => new Map(Object.entries(fields).map(([name, value]) => [name, stringifyJson(value)]));
 
-  test('of the message reach every task, and those of a signature reach only its task', async () => {
+  test('on the whole canvas reach every task, while headers on a signature reach only that task', async () => {
     const options = { headers: { source: 'own' }, shadow: 'nice', stamped_headers: ['job'], job: [1] };
     const workflow = sent(group([sig('a', [], { options }), sig('b')], { task_id: 'both', headers: { batch: 2 } }), {
       headers: json({ tenant: 'a-secret', source: 'all' }),
@@ -51,7 +51,7 @@ describe('headers', () => {
     expect(JSON.stringify(workflow)).not.toContain('a-secret');
   });
 
-  test('that the engine relies on cannot be overridden, and the attempt gets a warning', async () => {
+  test('cannot override the headers that Arpeggio relies on, and trying to gives a warning', async () => {
     const headers = { id: 'x', task: 'other', ignore_result: true, arpeggio_key: 'x', compression: 'zip' };
     const reading = readCanvas(runMessage(sig('a', [], { options: { headers } })), canvasParseContext);
     const [message] = await messagesOf(workflowOf(reading));
@@ -63,7 +63,7 @@ describe('headers', () => {
     );
   });
 
-  test('that the broker cannot carry are refused at once', () => {
+  test("that exceed the broker's size limit fail the canvas at once", () => {
     const text = runMessage(sig('a', [], { options: { headers: { one: 'x'.repeat(60) } } }), {
       headers: json({ two: 'x'.repeat(60) }),
     });
@@ -74,7 +74,7 @@ describe('headers', () => {
   });
 });
 
-describe('a wide group', () => {
+describe('a large group sent by a Celery client', () => {
   const long = 'x'.repeat(25_000);
   const member = (at: number) =>
     chain([
@@ -82,7 +82,7 @@ describe('a wide group', () => {
       sig('b', [-at - 1]),
     ]);
 
-  test("keeps each member's call and the previous result, without a separate step for each member", async () => {
+  test('is stored compactly as a map, and each task still gets its own id, its arguments and the previous result', async () => {
     const workflow = sent(
       chain([sig('first', [], { options: { task_id: 'f' } }), chord(times(30, member), sig('last'))]),
     );
@@ -107,7 +107,7 @@ describe('a wide group', () => {
     expect(of('last')[0]?.argsText).toBe(`[[${times(30, () => 7).join(', ')}]]`);
   });
 
-  test('that is too large for an object is parsed in a thread, and planned only from its offloaded text', async () => {
+  test('is parsed in a thread and stored outside its Workflow if it is too large for a Kubernetes object', async () => {
     const members = times(30_000, (at) =>
       sig('a', [], { kwargs: { at, key: crypto.randomUUID() }, options: { task_id: crypto.randomUUID() } }),
     );
@@ -138,7 +138,7 @@ describe('a wide group', () => {
   );
 });
 
-test('a flat chain of a hundred fan-outs runs, although Celery nests each in the one before', async () => {
+test('a chain of a hundred chords runs, although Celery nests each chord inside the previous one', async () => {
   const stages = times(100, () => 0).reduce<object>(
     (rest) => chord([sig('part'), sig('part')], chain([sig('join'), rest])),
     chain([]),
@@ -151,14 +151,14 @@ test('an empty chain adds nothing to the results of a group', async () => {
   expect(messages.at(-1)?.argsText).toBe('[[7]]');
 });
 
-test('a result passes between steps up to the limit of a message, and fails its step above it', async () => {
+test('a result up to the message size limit passes to the next step, and one byte more fails its step', async () => {
   const plan = planOf(sent(chain([sig('a'), sig('b', [], { immutable: true })])));
   const most = limits.listBytes - '""'.length;
   expect(await rawMessagesOf(plan, {}, 'x'.repeat(most))).toHaveLength(2);
   await expect(rawMessagesOf(plan, {}, 'x'.repeat(most + 1))).rejects.toThrow("'Failed'");
 });
 
-test('a task gets the ids of a chain in the next group, unless they do not fit into a header', () => {
+test("a task's headers list the task ids of the group of chains that follows it, unless the ids exceed the header size limit", () => {
   const member = (at: number) => chain(['a', 'b'].map((id) => sig(id, [], { options: { task_id: `${id}${at}` } })));
   const toldOf = (count: number, mostBytes: number): unknown => {
     const plan = planOf(sent(chain([sig('first'), group(times(count, member), { task_id: 'all' })])));
@@ -174,12 +174,12 @@ test('a task gets the ids of a chain in the next group, unless they do not fit i
   expect(toldOf(100, 2_000)).toEqual({ chain: 1, chain_ids: '["all"]' });
 });
 
-test("intermediate results use the queue's threshold for large values, and the last result a higher one", async () => {
+test("in a client's canvas, intermediate results are offloaded from Redis above the queue's size threshold, the final result only above 1 MiB", async () => {
   const messages = await messagesOf(sent(chain([sig('a'), sig('b')])), { valuesAbove: 1_000 });
   expect(messages.map(({ headers }) => headers.get('arpeggio_values_above'))).toEqual(['1000', '1048576']);
 });
 
-describe('a template that a client calls by name', () => {
+describe('a WorkflowTemplate that a Celery client calls by name', () => {
   function called(more?: Partial<TaskMessageDraft>): Workflow {
     const template = { metadata: { name: 'train' }, spec: { chain: [{ task: 'a' }, { task: 'b' }] } };
     const spec = resolveTemplate(template, { template: { name: 'train' } });
@@ -196,12 +196,12 @@ describe('a template that a client calls by name', () => {
     expect(JSON.stringify(workflow)).not.toContain('a-secret');
   });
 
-  test('keeps its last result out of the store of large values, which the client cannot read', async () => {
+  test('offloads its final result from Redis only above 1 MiB, because the client cannot read offloaded values', async () => {
     const messages = await messagesOf(called(), { valuesAbove: 1_000 });
     expect(messages.map(({ headers }) => headers.get('arpeggio_values_above'))).toEqual(['1000', '1048576']);
   });
 
-  test('does not run without headers that are too long or damaged', () => {
+  test('is rejected if the headers of the call are too long or corrupt', () => {
     expect(() => called(tenant('x'.repeat(70_000)))).toThrow('more than 65536 bytes of headers');
     const { metadata, ...rest } = called();
     const annotations = { ...metadata.annotations, 'arpeggio.dev/celery-headers': btoa('{"tenant":"{"}') };
@@ -209,7 +209,7 @@ describe('a template that a client calls by name', () => {
   });
 });
 
-test('the id of a task of another run is not used, with a warning, and no refusal is stored under it', async () => {
+test("a `task_id` in a client's canvas that belongs to another Workflow's task is replaced with a warning, and no error is stored under that id", async () => {
   const id = encodeTaskId({ run48: 'b'.repeat(12), round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
   const text = runMessage(chain([sig('a', [], { options: { task_id: id } })]));
   const reading = readCanvas(text, canvasParseContext);
@@ -221,7 +221,7 @@ test('the id of a task of another run is not used, with a warning, and no refusa
   expect(clientIdsOfMessage(text).ids).toEqual([]);
 });
 
-test('a wide group gets the result before it again after a loss of data', async () => {
+test("a large group in a client's canvas still gets the previous step's result after Redis has lost that result", async () => {
   const member = (at: number) => sig('part', [], { kwargs: { at, long: 'x'.repeat(25_000) } });
   const plan = planOf(sent(chain([sig('first', [5]), chord(times(30, member), sig('last'))])));
   const world = new RunWorld();
@@ -243,7 +243,7 @@ test('a wide group gets the result before it again after a loss of data', async 
   expect(world.called.at(-1)).toEqual(['last', [times(30, () => 5)]]);
 });
 
-describe("a copy of a sent canvas's Workflow", () => {
+describe("a copy of the Workflow that was created for a Celery client's canvas", () => {
   const original = sent(chain([sig('a', [1], { options: { task_id: 'mine', headers: { tenant: 't' } } })]));
   const spec = original.spec as WorkflowSpec;
   const copy = (changed: object): Workflow => ({
@@ -252,7 +252,7 @@ describe("a copy of a sent canvas's Workflow", () => {
     spec: { ...spec, ...changed },
   });
 
-  test('has the headers of the original, and does not use its task ids', () => {
+  test('keeps the headers of the original, but not its task ids', () => {
     expect(
       [original, copy({ deadline: '1h' })].map((each) => sentMessageOf(planOf(each), { step: 1, member: 0 })),
     ).toEqual([{ id: 'mine', headers: { tenant: '"t"' } }, { headers: { tenant: '"t"' } }]);
@@ -263,11 +263,14 @@ describe("a copy of a sent canvas's Workflow", () => {
     { changed: { chain: [{ task: 'a', args: [1], retry: {} }] }, says: 'contains tasks or arguments that differ' },
     { changed: { finally: [{ task: 'b' }] }, says: 'contains tasks or arguments that differ' },
     { changed: { celeryCanvas: spec.celeryCanvas?.slice(4) }, says: 'is damaged; remove this field' },
-  ])('does not run with $changed', ({ changed, says }) => {
-    expect(() => planOf(copy(changed))).toThrow(`spec.celeryCanvas: ${says}`);
-  });
+  ])(
+    'is rejected if an edit makes the spec disagree with the original canvas in `celeryCanvas`: $changed',
+    ({ changed, says }) => {
+      expect(() => planOf(copy(changed))).toThrow(`spec.celeryCanvas: ${says}`);
+    },
+  );
 
-  test('runs the spec that it shows once celeryCanvas is removed', async () => {
+  test('runs its edited spec once the `celeryCanvas` field is removed', async () => {
     const [message] = await messagesOf(copy({ chain: [{ task: 'a', args: [2] }], celeryCanvas: undefined }));
     expect(message?.argsText).toBe('[2]');
   });

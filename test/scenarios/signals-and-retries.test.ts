@@ -19,8 +19,8 @@ async function shipped(run: ComposedRun): Promise<unknown> {
   return run.world.waiting.length === 0 ? undefined : (await run.succeed('shipped')).args;
 }
 
-describe('without keepSignal', () => {
-  test('a dropped signal is no duplicate, and one for the next pass is accepted during the backoff', async () => {
+describe('a signal (external input) for a `wait` step without `keepSignal`', () => {
+  test('cannot be resent for a failed attempt that dropped it, but can be sent for the next attempt during the backoff', async () => {
     const run = await ComposedRun.begin({ ...order(), retry });
     await run.signal('paid', 40);
     expect(await run.signal('paid', 40, { pass: 2 })).toMatchObject({ refusal: 'Invalid' });
@@ -34,7 +34,7 @@ describe('without keepSignal', () => {
     expect(whyOf(run)).not.toContain('dropped');
   });
 
-  test('`why` reports a signal that an earlier attempt dropped, and the wait needs a new one', async () => {
+  test('is dropped when an attempt fails before using it, and `kubectl arpeggio why` reports the drop', async () => {
     const run = await ComposedRun.begin({ ...order(), retry });
     await run.signal('paid', 40);
     expect(whyOf(run)).not.toContain('dropped');
@@ -43,7 +43,7 @@ describe('without keepSignal', () => {
     expect(whyOf(run)).toMatch(/the signal paid \(pass 1\) that ada sent at \S+ was dropped unused/);
   });
 
-  test('`why` still reports a dropped signal after forty other items have got their signals', async () => {
+  test('is still reported as dropped by `kubectl arpeggio why` after forty other map items have got their signals', async () => {
     const run = await ComposedRun.begin({ map: { range: 41, each: { ...order(), retry } } });
     for (let nth = 0; nth <= 40; nth += 1) await run.signal('paid', 40, { item: [nth] });
     await run.fail();
@@ -51,43 +51,49 @@ describe('without keepSignal', () => {
     expect(whyOf(run)).toMatch(/paid \(item 0, pass 1\) .* was dropped unused/);
   });
 
-  test.each(['fails', 'is cancelled'])('a signal is reported as dropped if the run %s and is retried', async (end) => {
-    const run = await ComposedRun.begin(order());
-    await run.signal('paid', 40);
-    const before = shown(run.driver);
-    const reserve = run.world.take();
-    await run.configure({ cancel: end === 'is cancelled' });
-    await run.world.fail(reserve);
-    expect(await run.signal('paid', 40)).toMatchObject({ refusal: 'TooLate' });
-    await run.configure({ cancel: false, retryFailed: 1 });
-    expect(whyOf(run, shown(run.driver, before))).toContain('was dropped unused');
-  });
+  test.each(['fails', 'is cancelled'])(
+    'is reported as dropped if the run %s before using it and is then retried',
+    async (end) => {
+      const run = await ComposedRun.begin(order());
+      await run.signal('paid', 40);
+      const before = shown(run.driver);
+      const reserve = run.world.take();
+      await run.configure({ cancel: end === 'is cancelled' });
+      await run.world.fail(reserve);
+      expect(await run.signal('paid', 40)).toMatchObject({ refusal: 'TooLate' });
+      await run.configure({ cancel: false, retryFailed: 1 });
+      expect(whyOf(run, shown(run.driver, before))).toContain('was dropped unused');
+    },
+  );
 });
 
-describe('with keepSignal', () => {
+describe('a signal (external input) for a `wait` step with `keepSignal`', () => {
   test.each([
     { within: 'a retry', spec: { ...keeping, retry } },
     { within: 'nested retries', spec: { chain: [{ ...keeping, retry: { ...retry, maxRetries: 1 } }], retry } },
     { within: 'a retried repeat', spec: { repeat: { body: keeping, maxTimes: 1 }, retry } },
     { within: 'a retried map', spec: { map: { range: 1, each: keeping }, retry }, more: { item: [0] } },
     { within: 'a retried item', spec: { map: { range: 1, each: { ...keeping, retry } } }, more: { item: [0] } },
-  ])('an unused signal in $within survives three attempts and a restart', async ({ spec, more }) => {
-    const run = await ComposedRun.begin(spec);
-    await run.signal('paid', 40, more);
-    for (let pass = 1; pass <= 3; pass += 1) {
-      await run.fail();
-      expect(await run.signal('paid', 40, more)).toEqual({ ok: true, outcome: 'Duplicate', isEarly: true });
-      await backoff(run);
-      expect(await run.signal('paid', 41, more)).toMatchObject({ refusal: 'Conflict' });
-    }
-    await run.restart();
-    expect(shown(run.driver).signals).toMatchObject([{ unused: 'Kept' }]);
-    expect(await shipped(run)).toEqual([40]);
-    expect(shown(run.driver).signals?.map(({ unused }) => unused)).toEqual([undefined]);
-  });
+  ])(
+    'stays available through three failed attempts and an operator restart, inside $within',
+    async ({ spec, more }) => {
+      const run = await ComposedRun.begin(spec);
+      await run.signal('paid', 40, more);
+      for (let pass = 1; pass <= 3; pass += 1) {
+        await run.fail();
+        expect(await run.signal('paid', 40, more)).toEqual({ ok: true, outcome: 'Duplicate', isEarly: true });
+        await backoff(run);
+        expect(await run.signal('paid', 41, more)).toMatchObject({ refusal: 'Conflict' });
+      }
+      await run.restart();
+      expect(shown(run.driver).signals).toMatchObject([{ unused: 'Kept' }]);
+      expect(await shipped(run)).toEqual([40]);
+      expect(shown(run.driver).signals?.map(({ unused }) => unused)).toEqual([undefined]);
+    },
+  );
 
   test.each(['the clean-up', 'the backoff', 'the next attempt'])(
-    'a signal that is sent during %s need not name a pass',
+    'reaches the retried step without naming an attempt number when it is sent during %s',
     async (time) => {
       const run = await ComposedRun.begin({ chain: [{ ...keeping, retry, finally: [{ task: 'release' }] }] });
       await run.succeed('reserved');
@@ -101,7 +107,7 @@ describe('with keepSignal', () => {
     },
   );
 
-  test('a signal after the limit, while no operator runs, is for the next attempt', async () => {
+  test('goes to the next attempt if it arrives after `waitLimit` while no operator runs', async () => {
     const run = await ComposedRun.begin({ ...keeping, retry });
     await run.succeed('reserved');
     run.engine.close();
@@ -112,7 +118,7 @@ describe('with keepSignal', () => {
     expect(await shipped(run)).toEqual([40]);
   });
 
-  test('a signal or a rejection is used only once', async () => {
+  test('is used by only one attempt, whether it carries a value or a rejection', async () => {
     const run = await ComposedRun.begin({ ...keeping, retry });
     await run.signal('paid', undefined, { failure: 'declined' });
     await run.succeed('reserved');
@@ -126,18 +132,21 @@ describe('with keepSignal', () => {
     expect(await shipped(run)).toBeUndefined();
   });
 
-  test.each([false, true])('a manual retry keeps an unused signal (retrySetup: %s)', async (retrySetup) => {
-    const chain = [{ ...keeping, retry: { ...retry, maxRetries: 1 } }];
-    const run = await ComposedRun.begin({ chain: [{ chain, finally: [{ task: 'release' }] }] });
-    await run.fail().then(() => backoff(run));
-    await run.signal('paid', 40);
-    await run.fail();
-    await run.succeed('released');
-    await run.configure({ retryFailed: 1, retrySetup });
-    expect(await shipped(run)).toEqual([40]);
-  });
+  test.each([false, true])(
+    'survives a manual retry of the workflow if it is still unused (retrySetup: %s)',
+    async (retrySetup) => {
+      const chain = [{ ...keeping, retry: { ...retry, maxRetries: 1 } }];
+      const run = await ComposedRun.begin({ chain: [{ chain, finally: [{ task: 'release' }] }] });
+      await run.fail().then(() => backoff(run));
+      await run.signal('paid', 40);
+      await run.fail();
+      await run.succeed('released');
+      await run.configure({ retryFailed: 1, retrySetup });
+      expect(await shipped(run)).toEqual([40]);
+    },
+  );
 
-  test('the signal is used again if a data loss reruns the step before it', async () => {
+  test('is used again if a data loss makes the step before the `wait` run again', async () => {
     const ship = { task: 'ship', args: [{ $result: 'stock' }] };
     const run = await ComposedRun.begin({ chain: [{ task: 'reserve', name: 'stock' }, keeping.chain[1], ship] });
     await run.succeed('lost');
@@ -149,7 +158,7 @@ describe('with keepSignal', () => {
     expect(await shipped(run)).toEqual([40, 'reserved']);
   });
 
-  test('a manual retry waits again after a rejection', async () => {
+  test('is not reused after a manual retry if it was a rejection, so the step waits again', async () => {
     const run = await ComposedRun.begin({ wait: 'paid', keepSignal: true });
     await run.signal('paid', undefined, { failure: 'declined' });
     await run.configure({ retryFailed: 1 });

@@ -14,8 +14,8 @@ async function waiting(spec: object = release): Promise<ComposedRun> {
   return run;
 }
 
-describe('a wait', () => {
-  test('sends nothing until its signal comes, and returns the value', async () => {
+describe('a `wait` step, which pauses a workflow until an external signal arrives,', () => {
+  test("holds back the next task until the signal comes, and passes the signal's value to that task", async () => {
     const run = await waiting();
     expect(run.world.waiting).toEqual([]);
     expect(run.driver.isIdle).toBe(true);
@@ -34,7 +34,7 @@ describe('a wait', () => {
     });
   });
 
-  test('keeps the first signal even if it is early, accepts an equal one, and refuses a different one', async () => {
+  test('keeps the first signal even if it comes early, accepts an identical repeat, and rejects a different value', async () => {
     const run = await ComposedRun.begin(release);
     expect(await run.signal('ok', false)).toEqual({ ok: true, outcome: 'Accepted', isEarly: true });
     expect(await run.signal('ok', false, { sender: 'bo' })).toMatchObject({ outcome: 'Duplicate' });
@@ -62,13 +62,16 @@ describe('a wait', () => {
       more: { groups: ['release'], verified: false },
       refusal: 'Forbidden',
     },
-  ])('refuses $why', async ({ name = 'ok', value = true, step = {}, more = {}, refusal }) => {
-    const run = await ComposedRun.begin({ ...approve, ...step });
-    expect(await run.signal(name, value, more)).toMatchObject({ ok: false, refusal });
-    expect((await run.seen()).status.state).toBe('WaitingForSignal');
-  });
+  ])(
+    'rejects an invalid or unauthorized signal and keeps waiting: $why',
+    async ({ name = 'ok', value = true, step = {}, more = {}, refusal }) => {
+      const run = await ComposedRun.begin({ ...approve, ...step });
+      expect(await run.signal(name, value, more)).toMatchObject({ ok: false, refusal });
+      expect((await run.seen()).status.state).toBe('WaitingForSignal');
+    },
+  );
 
-  test('fails at its limit, never approves, and waits again after retryFailed', async () => {
+  test('fails when its `waitLimit` passes, and waits again after `retryFailed`', async () => {
     const run = await waiting();
     await run.world.clock.advance(59_990);
     expect((await run.seen()).stage).toBe('Running');
@@ -84,7 +87,7 @@ describe('a wait', () => {
     expect(run.world.take().args).toEqual([true, 'm1']);
   });
 
-  test('fails if the sender rejects it, and calls its errback', async () => {
+  test('fails and calls its errback if the signal is a rejection', async () => {
     const run = await ComposedRun.begin({ chain: [{ ...approve, linkError: [{ task: 'told' }] }] });
     await run.signal('ok', undefined, { failure: 'wrong data' });
     await run.world.workAll();
@@ -95,7 +98,7 @@ describe('a wait', () => {
     expect((await run.seen()).status.state).toBe('WaitingForSignal');
   });
 
-  test('counts a signal that was accepted just before the limit, although the operator had not seen it', async () => {
+  test('uses a signal that was accepted just before `waitLimit`, although the operator had not seen the signal yet', async () => {
     const run = await waiting();
     await run.world.clock.advance(60_001);
     expect(await run.send('ok', true)).toMatchObject({ outcome: 'Accepted' });
@@ -103,7 +106,7 @@ describe('a wait', () => {
     expect(run.world.take().task).toBe('publish');
   });
 
-  test('refuses a signal after the limit while no operator runs, and keeps one from before it', async () => {
+  test('rejects a signal after `waitLimit` and keeps an earlier signal, even while no operator runs', async () => {
     const [late, early] = [await waiting(), await waiting()];
     for (const run of [late, early]) run.engine.close();
     await early.send('ok', true);
@@ -116,12 +119,15 @@ describe('a wait', () => {
   test.each([
     { settings: { cancel: true }, state: 'Cancelled' },
     { settings: { deadlineMs: 0 }, state: 'DeadlineExceeded' },
-  ])('ends at once as $state, and then refuses its signal', async ({ settings, state }) => {
-    const run = await waiting();
-    await run.configure(settings);
-    expect((await run.seen()).status.state).toBe(state);
-    expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
-  });
+  ])(
+    'ends at once when its run becomes $state, and then rejects the signal as too late',
+    async ({ settings, state }) => {
+      const run = await waiting();
+      await run.configure(settings);
+      expect((await run.seen()).status.state).toBe(state);
+      expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
+    },
+  );
 
   test('accepts its signal while the run is suspended, and blocks no other branch', async () => {
     const run = await ComposedRun.begin({ group: [{ chain: [approve, { task: 'a' }] }, { task: 'b' }] });
@@ -134,12 +140,12 @@ describe('a wait', () => {
     expect(run.world.take().task).toBe('a');
   });
 
-  test('refuses a signal if its condition was false', async () => {
+  test('rejects the signal if the step was skipped because its `when` was false', async () => {
     const run = await ComposedRun.begin({ chain: [{ ...approve, when: 'false' }, { task: 'a' }] });
     expect(await run.signal('ok', true)).toMatchObject({ refusal: 'TooLate' });
   });
 
-  test('gets its signal even if the notification about it is lost', async () => {
+  test('gets its signal even if the operator misses the notification about the signal', async () => {
     const run = await waiting();
     await run.send('ok', true);
     await run.world.store.takeSignalled();
@@ -148,8 +154,8 @@ describe('a wait', () => {
   });
 });
 
-describe('a signal belongs to', () => {
-  test('one item of a map', async () => {
+describe('a signal (such as an approval) for a `wait` step', () => {
+  test('applies only to the map item that it names', async () => {
     const run = await ComposedRun.begin({ chain: [{ task: 'list' }, { map: { each: { wait: 'ok' } } }] });
     expect(await run.signal('ok', 'second', { item: [1] })).toMatchObject({ isEarly: true });
     await run.succeed([0, 0]);
@@ -160,7 +166,7 @@ describe('a signal belongs to', () => {
     expect((await run.seen()).stored?.result).toEqual(['first', 'second']);
   });
 
-  test('one pass of a loop, and the signals of earlier passes are deleted', async () => {
+  test('applies to one iteration of a loop, and the signals of earlier iterations are deleted', async () => {
     const body = { chain: [{ task: 'draft', immutable: true }, approve] };
     const run = await waiting({ repeat: { body, until: 'result', maxTimes: 9 } });
     for (let pass = 1; pass <= 5; pass += 1) {
@@ -174,7 +180,7 @@ describe('a signal belongs to', () => {
     expect(await run.seen()).toMatchObject({ root: 'Succeeded', status: { signals: [{ pass: 5 }, { pass: 6 }] } });
   });
 
-  test('one round: an early signal is dropped if the steps before it run again', async () => {
+  test('is dropped if it came early and `retryFailed` reruns the steps before the `wait`', async () => {
     const run = await ComposedRun.begin(release);
     await run.signal('ok', true);
     await run.fail();
@@ -183,7 +189,7 @@ describe('a signal belongs to', () => {
     expect((await run.seen()).status.state).toBe('WaitingForSignal');
   });
 
-  test('the items before it: retryItems needs a new approval', async () => {
+  test('must be sent again after `retryItems` reruns map items before the `wait`', async () => {
     const run = await ComposedRun.begin({ chain: [{ map: { task: 'train', range: 2, maxFailures: 1 } }, approve] });
     await run.succeed('m1');
     await run.fail();
@@ -194,7 +200,7 @@ describe('a signal belongs to', () => {
     expect((await run.seen()).status.state).toBe('WaitingForSignal');
   });
 
-  test('the steps before it: it stays valid if only later steps run again', async () => {
+  test('stays valid if a retry reruns only steps after the `wait`', async () => {
     const run = await waiting();
     await run.signal('ok', true);
     await run.fail();
@@ -203,7 +209,7 @@ describe('a signal belongs to', () => {
   });
 });
 
-test('status says who signalled in each pass, also after the run has deleted those signals', async () => {
+test("a Workflow's status says who sent the signal for a `wait` step in each loop iteration, even after those signals are deleted from Redis", async () => {
   const run = await ComposedRun.begin({ repeat: { body: approve, maxTimes: 4 } });
   const senders = ['ann', 'bo', 'cy', 'di'].map((sender, at) => ({ sender, verified: at % 2 === 0, pass: at + 1 }));
   let status = shown(run.driver);
@@ -215,8 +221,8 @@ test('status says who signalled in each pass, also after the run has deleted tho
   expect(status.signals).toMatchObject(senders);
 });
 
-describe('after a data loss', () => {
-  test('an operator that has the run in memory restores its results and its signal', async () => {
+describe('after Redis loses its data', () => {
+  test("an operator that has a run in memory restores the run's results and the approval that its `wait` step received", async () => {
     const run = await waiting();
     await run.signal('ok', true);
     await run.loseRedis();
@@ -225,7 +231,7 @@ describe('after a data loss', () => {
   });
 
   test.each(['loseAll', 'results'] as const)(
-    'an approval must be given again if what it approved is computed again (%s)',
+    'a `wait` step needs a new approval if the result that was approved is computed again (%s)',
     async (loss) => {
       const run = await waiting();
       await run.signal('ok', true);
@@ -244,7 +250,7 @@ describe('after a data loss', () => {
   );
 });
 
-test('an unloaded run is woken by its signal, and by the loss of its state', async () => {
+test("a waiting run that was unloaded from the operator's memory is woken when its signal arrives or Redis loses its state", async () => {
   const events = [(run: ComposedRun) => run.signal('ok', true), (run: ComposedRun) => run.loseRedis()];
   for (const event of events) {
     const run = await waiting({ chain: [{ task: 'a' }, { wait: 'ok' }] });
@@ -258,7 +264,7 @@ test('an unloaded run is woken by its signal, and by the loss of its state', asy
   }
 });
 
-test('10,000 unloaded runs cause no more calls to the store than one', async () => {
+test("10,000 waiting runs that are unloaded from the operator's memory cause no more Redis calls than one such run", async () => {
   const callsWith = async (runs: number): Promise<number> => {
     const { world, driver } = await ComposedRun.begin({ wait: 'ok' });
     const { key, head } = driver.run;

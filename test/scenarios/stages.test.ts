@@ -93,28 +93,31 @@ const stages: readonly {
 describe.each([
   { what: 'a cancel', settings: { cancel: true }, reason: 'Cancelled', state: 'Cancelled' },
   { what: 'a deadline', settings: { deadlineMs: 1 }, reason: 'DeadlineExceeded', state: 'Failed' },
-])('$what ends a run', ({ settings, reason, state }) => {
-  test.each(stages)('that is $stage', async ({ spec, until, settings: given = {}, slots, runs = [] }) => {
-    const world = new RunWorld();
-    world.slots = slots ?? 1_000;
-    const { driver } = await begun(spec, given, world);
-    await until(world);
-    await configure(world, driver, { ...settings, suspended: false });
-    await world.clock.advance(20);
-    await world.workAll();
-    const { stage, names, message, status, error } = await seen(world, driver);
-    expect([stage, status.state, error]).toEqual(['Ended', reason, undefined]);
-    expect(names).toEqual([...runs, 'told', 'clean']);
-    expect(world.called.at(-1)).toMatchObject(['clean', [{ state, reason }]]);
-    expect(message).toBeDefined();
-    const { uid, run48 } = driver.run.key;
-    expect(world.store.held(uid, run48, 'q')).toBe(0);
-    expect(world.waiting).toEqual([]);
-    await world.clock.advance(3_600_000);
-    expect(world.called).toHaveLength(names.length);
-  });
+])('$what ends a workflow run', ({ settings, reason, state }) => {
+  test.each(stages)(
+    'and calls its errback and `finally` task, when the run is $stage',
+    async ({ spec, until, settings: given = {}, slots, runs = [] }) => {
+      const world = new RunWorld();
+      world.slots = slots ?? 1_000;
+      const { driver } = await begun(spec, given, world);
+      await until(world);
+      await configure(world, driver, { ...settings, suspended: false });
+      await world.clock.advance(20);
+      await world.workAll();
+      const { stage, names, message, status, error } = await seen(world, driver);
+      expect([stage, status.state, error]).toEqual(['Ended', reason, undefined]);
+      expect(names).toEqual([...runs, 'told', 'clean']);
+      expect(world.called.at(-1)).toMatchObject(['clean', [{ state, reason }]]);
+      expect(message).toBeDefined();
+      const { uid, run48 } = driver.run.key;
+      expect(world.store.held(uid, run48, 'q')).toBe(0);
+      expect(world.waiting).toEqual([]);
+      await world.clock.advance(3_600_000);
+      expect(world.called).toHaveLength(names.length);
+    },
+  );
 
-  test('unless the run is already running its handlers', async () => {
+  test('without changing its outcome if only callbacks and `finally` tasks are left to run', async () => {
     const { world, driver } = await begun({ task: 'a', link: [{ task: 'linked' }], finally: [{ task: 'clean' }] });
     await world.succeed(world.take(), 1);
     await configure(world, driver, settings);
@@ -127,7 +130,7 @@ describe.each([
 });
 
 describe('the outcome of a cancelled run does not change', () => {
-  test('when a lost attempt reports a result after the cancel', async () => {
+  test('when an attempt that was already counted as failed reports success after the cancel', async () => {
     const { world, driver } = await begun({ task: 'a', retry: { backoff: '60s', jitter: false }, ...told });
     const first = world.take();
     await world.fail(first);
@@ -138,7 +141,7 @@ describe('the outcome of a cancelled run does not change', () => {
     expect([root, names]).toEqual(['Cancelled', ['a', 'told', 'clean']]);
   });
 
-  test('when a scheduled retry then exceeds its waitLimit', async () => {
+  test('when the `waitLimit` of a scheduled retry passes after the cancel', async () => {
     const retry = { backoff: '20s', jitter: false };
     const group = [{ task: 'a', retry, waitLimit: '5s' }, { task: 'b' }];
     const { world, driver } = await begun({ group, ...told });
@@ -153,9 +156,9 @@ describe('the outcome of a cancelled run does not change', () => {
   });
 });
 
-describe('a suspended run', () => {
+describe('a suspended workflow run', () => {
   test.each(stages.filter(({ stage }) => !stage.includes('held back') && !stage.includes('waiting in')))(
-    'sends nothing while it is $stage, and sends everything once it is resumed',
+    'sends no task until it is resumed, and then succeeds, when it was $stage',
     async ({ spec, until }) => {
       const { world, driver } = await begun(spec);
       await until(world);
@@ -172,7 +175,7 @@ describe('a suspended run', () => {
     },
   );
 
-  test('sends no handlers either, and does not end until it is resumed', async () => {
+  test('holds back its errbacks and `finally` tasks until it is resumed', async () => {
     const { world, driver } = await begun({ task: 'a', ...told });
     const running = world.take();
     await configure(world, driver, { suspended: true });
@@ -185,8 +188,8 @@ describe('a suspended run', () => {
   });
 });
 
-describe('a handler', () => {
-  test('that has no queue does not keep the run from ending', async () => {
+describe('a callback, errback or `finally` task', () => {
+  test('that no queue accepts times out, so the workflow still ends', async () => {
     const world = new RunWorld();
     const { router } = world;
     world.router = (task, queue) =>
@@ -200,7 +203,7 @@ describe('a handler', () => {
     expect(status.handlers?.[0]?.message).toContain('HandlerTimeout');
   });
 
-  test('has a countdown, retries and limits of its own', async () => {
+  test('can have its own countdown and retries', async () => {
     const handler = { task: 'boom', countdown: '10s', retry: { maxRetries: 1, backoff: '20s', jitter: false } };
     const { world, driver } = await begun({
       task: 'a',

@@ -22,18 +22,21 @@ test.each([
   { spec: { task: 'a', link: [{ task: 'b', stream: true }] }, says: 'spec.link[0].stream: is not supported within' },
   { spec: { task: 'a', finally: [{ task: 'b', binary: true }] }, says: 'spec.finally[0].binary: is not supported' },
   { spec: { group: [], stream: true }, says: 'spec.stream: is valid only on a task' },
-])('a spec is refused: $says', ({ spec, says }) => {
+])('a Workflow spec that misuses `stream` or `binary` is rejected: $says', ({ spec, says }) => {
   const parsed = parseWorkflowSpec(spec);
   expect(parsed.ok ? '' : summariseProblems(parsed.error)).toContain(says);
 });
 
-test.each(['stream', 'binary'])('workers of 0.3.0 do not know the task of a step with %s', async (field) => {
-  const world = new JoiningWorld();
-  await world.begin(await world.engine(), { task: 'same', args: [1], [field]: true });
-  expect(JSON.parse(world.take().raw)).toMatchObject({ headers: { task: 'arpeggio.with_large_lists' } });
-});
+test.each(['stream', 'binary'])(
+  'a step with `%s` is sent under a wrapper task name, so that workers of version 0.3.0 cannot run it and misread its data',
+  async (field) => {
+    const world = new JoiningWorld();
+    await world.begin(await world.engine(), { task: 'same', args: [1], [field]: true });
+    expect(JSON.parse(world.take().raw)).toMatchObject({ headers: { task: 'arpeggio.with_large_lists' } });
+  },
+);
 
-test('a test sees the arrays that its tasks got and returned, and the final ones as lists', async () => {
+test("`runWorkflow` reports typed arrays in the arguments and results of task calls, and the workflow's final result as a plain list", async () => {
   const tasks = {
     halves: (items: number[]) => Float32Array.from(items, (item) => item / 2),
     async gather(items: AsyncIterable<number>) {
@@ -54,20 +57,20 @@ test('a test sees the arrays that its tasks got and returned, and the final ones
   expect(run.result).toEqual([0, 0.5, 1]);
 });
 
-describe('a condition on a binary result', () => {
+describe('a `when` condition on a binary result that is stored outside Redis', () => {
   const tasks = { train: (accuracy: number) => ({ model: Float32Array.of(1, 2), accuracy }), mark: () => 'ran' };
   const train = { task: 'train', args: [0.5], binary: true };
 
   test.each([
     { first: train, when: 'result.accuracy == 0.5 && !has(result.loss)' },
     { first: { map: { task: 'train', over: [0.5, 1], binary: true } }, when: 'result.exists(r, r.accuracy == 1)' },
-  ])('reads the small fields in $when', async ({ first, when }) => {
+  ])("can read the result's small fields: $when", async ({ first, when }) => {
     const run = await runWorkflow({ chain: [first, { task: 'mark', when }] }, { tasks });
     expect(run.result).toBe('ran');
   });
 
   test.each(['size(result.model) == 1', 'result.model == null', 'result.model[0] > 0'])(
-    'fails instead of guessing in %s',
+    'fails instead of guessing if it reads a large field: %s',
     async (when) => {
       const run = await runWorkflow({ chain: [train, { task: 'mark', when }] }, { tasks });
       expect(JSON.stringify(run.failures)).toContain('is only in the value store');

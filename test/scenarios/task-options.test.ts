@@ -10,8 +10,8 @@ function fails(): never {
   throw new RangeError('no');
 }
 
-describe('the options of a task under a virtual clock', () => {
-  test("the task's own retries come before the step's, and each attempt of the step gets all of them", async () => {
+describe('task options in the `runWorkflow` test harness', () => {
+  test("a task's `autoretryFor` retries are used up before the step's `retry`, and start afresh on each attempt of the step", async () => {
     const options = { autoretryFor: [RangeError], maxRetries: 2, retryBackoff: 60, retryJitter: false };
     const run = await runWorkflow(
       { task: 'fails', retry: { maxRetries: 1, backoff: '500s', jitter: false } },
@@ -25,7 +25,7 @@ describe('the options of a task under a virtual clock', () => {
     expect(times(run.calls)).toEqual([0, 60, 180, 680, 740, 860]);
   });
 
-  test('jitter gives the same times in every run', async () => {
+  test('retry jitter gives the same times in every test run', async () => {
     const options = { autoretryFor: [RangeError], maxRetries: 3, retryBackoff: 60 };
     const spec = { group: [{ task: 'fails' }, { task: 'fails' }] };
     const runs = [1, 2].map(() => runWorkflow(spec, { tasks: { fails: task(options, fails) } }));
@@ -35,7 +35,7 @@ describe('the options of a task under a virtual clock', () => {
     expect(new Set(first).size).toBe(7);
   });
 
-  test("the task's time limit applies, and that of the step overrides it", async () => {
+  test("a task's own time limits apply unless the workflow step overrides them", async () => {
     const slow = task({ timeLimit: 3_600, softTimeLimit: 1_800 }, () => sleep('100h'));
     const group = [{ task: 'slow' }, { task: 'slow', softTimeLimit: '2h' }, { task: 'slow', timeLimit: '10m' }];
     const run = await runWorkflow({ group }, { tasks: { slow } });
@@ -47,13 +47,13 @@ describe('the options of a task under a virtual clock', () => {
     expect(run.clock.elapsedMs).toBe(3_600_000);
   });
 
-  test('a task that ignores its results still returns them to a workflow', async () => {
+  test('a task with `ignoreResult` still passes its result to the next step', async () => {
     const tasks = { quiet: task({ ignoreResult: true }, () => 7), next: (n: number) => n + 1 };
     const run = await runWorkflow({ chain: [{ task: 'quiet' }, { task: 'next' }] }, { tasks });
     expect(run.result).toBe(8);
   });
 
-  test('a countdown that never ends fails the task at once', async () => {
+  test('a retry with an infinite countdown fails the task at once', async () => {
     const run = await runWorkflow(
       { task: 'waits' },
       { tasks: { waits: () => current().retry({ countdown: Infinity }) } },
@@ -65,12 +65,12 @@ describe('the options of a task under a virtual clock', () => {
   });
 });
 
-describe('a rate limit', () => {
+describe("a task's `rateLimit` in the `runWorkflow` test harness", () => {
   const limited = (rateLimit: string | number): ((n: number) => number) => task({ rateLimit }, (n: number) => n);
   const group = (count: number): readonly object[] =>
     Array.from({ length: count }, (_, index) => ({ task: 'limited', args: [index] }));
 
-  test('spreads the task over time, in order, and holds up no other task', async () => {
+  test("spreads the task's calls over time, in order, and delays no other task", async () => {
     const spec = { group: [...group(60), { task: 'other' }] };
     const run = await runWorkflow(spec, { tasks: { limited: limited('6/m'), other: () => 0 }, concurrency: 2 });
     expect(times(run.callsOf('limited'))).toEqual(Array.from({ length: 60 }, (_, index) => index * 10));
@@ -78,7 +78,7 @@ describe('a rate limit', () => {
     expect(times(run.callsOf('other'))).toEqual([0]);
   });
 
-  test('lets no more tasks run at once than there are slots', async () => {
+  test('never lets more tasks run at once than `concurrency` allows', async () => {
     const slow = task({ rateLimit: 1 }, () => sleep('10s'));
     const run = await runWorkflow(
       { group: Array.from({ length: 6 }, () => ({ task: 'slow' })) },
@@ -90,7 +90,7 @@ describe('a rate limit', () => {
     expect(times(run.calls)).toEqual([0, 1, 10, 11, 20, 21]);
   });
 
-  test('counts a chunk of a map once for each of its items', async () => {
+  test('counts a chunk of a map as one call for each of its items', async () => {
     const spec = { map: { task: 'limited', over: [1, 2, 3, 4, 5, 6], chunk: 3 } };
     const run = await runWorkflow(spec, { tasks: { limited: limited('6/m') } });
     expect(times(run.calls)).toEqual([0, 30]);

@@ -19,7 +19,7 @@ test('bytes, dates and infinite numbers reach the next task unchanged', async ()
   expect(run.callsOf('look')[0]?.args).toEqual([{ ...photo, image: Uint8Array.from(photo.image) }]);
 });
 
-test('keyword arguments are passed to the parameters with those names, or are refused', async () => {
+test('keyword arguments go to the same-named parameters of a TypeScript task, and an unknown name fails the task', async () => {
   const add = (x: number, y = 1): number => x + y;
   const train = (data: readonly number[], { epochs = 300 } = {}): string => `${data.length} for ${epochs}`;
   const run = await runWorkflow(
@@ -41,7 +41,7 @@ test('keyword arguments are passed to the parameters with those names, or are re
 class Timeout extends Error {}
 class ReadTimeout extends Timeout {}
 
-test('retry.for matches subclasses of the class that it names, and retry.when makes the final decision', async () => {
+test('`retry.for` also matches subclasses of the exception class that it names, and `retry.when` makes the final decision', async () => {
   const fetch_feed = (): never => {
     throw new ReadTimeout('late');
   };
@@ -57,7 +57,7 @@ test('retry.for matches subclasses of the class that it names, and retry.when ma
   expect(await calls({ for: ['TypeError'] })).toBe(1);
 });
 
-test("a retry.when that cannot be evaluated fails the task, and reports the task's error", async () => {
+test("a `retry.when` condition that cannot be evaluated fails the task, with a message that includes the task's own error", async () => {
   const run = await runWorkflow(
     { task: 'call', retry: { when: 'int(error.message) > 500' }, linkError: [{ task: 'tell' }] },
     {

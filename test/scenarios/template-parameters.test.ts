@@ -21,7 +21,7 @@ function storedSpec(templates: Readonly<Record<string, object>>, parameters: obj
 
 const canvasText = (spec: WorkflowSpec): string => JSON.stringify(normalise(spec)).replaceAll('\\"', "'");
 
-describe('a float parameter', () => {
+describe('a float parameter of a WorkflowTemplate', () => {
   test.each([
     [{ type: 'float' }, '1', '1.0'],
     [{ type: 'float' }, '1.0', '1.0'],
@@ -32,12 +32,15 @@ describe('a float parameter', () => {
     [{ type: 'array', items: 'float' }, '[1,0.5,[2]]', '[1.0,0.5,[2.0]]'],
     [{ type: 'number' }, '{"$float":3}', '3.0'],
     [{ type: 'object' }, '{"a":{"$float":3},"b":3}', "{'a':3.0,'b':3}"],
-  ])('%j with the value %s reaches the task as %s', (parameter, given, want) => {
-    const main = { parameters: [{ name: 'v', ...parameter }], task: 'a', args: [v] };
-    expect(canvasText(storedSpec({ main }, { v: parseJson(given) }))).toContain(`"args":["${want}"]`);
-  });
+  ])(
+    'reaches the task as a float, even if it is a whole number: declared as %j, the value %s arrives as %s',
+    (parameter, given, want) => {
+      const main = { parameters: [{ name: 'v', ...parameter }], task: 'a', args: [v] };
+      expect(canvasText(storedSpec({ main }, { v: parseJson(given) }))).toContain(`"args":["${want}"]`);
+    },
+  );
 
-  test("stays a float in a map's items, beside a result, and in a template that is a step", () => {
+  test("stays a float in a map's items, next to a reference to a step's result, and in a nested template", () => {
     const inner = {
       parameters: [{ name: 'v', type: 'float' }],
       chain: [
@@ -59,7 +62,7 @@ describe('a float parameter', () => {
     [{ type: 'float' }, '1', 'must be a number, but is text'],
     [{ type: 'integer' }, { $float: 1 }, 'must be an integer, but is a decimal number'],
     [{ type: 'number', items: 'float' }, 1, 'items: is valid only with type: array'],
-  ])('%j refuses %j', (parameter, given, says) => {
+  ])('is rejected if its declaration and value do not match: %j with %j', (parameter, given, says) => {
     const main = { parameters: [{ name: 'v', ...parameter }], task: 'a', args: [v] };
     expect(() => storedSpec({ main }, { v: given })).toThrow(says);
   });
@@ -77,11 +80,14 @@ test.each([
   ['number', '1.50', 'none'],
   ['integer', '9007199254740993', 'none'],
   ['float', '1.0', 'none'],
-])('the warning for a parameter of the type %s with the value %s says: %s', (type, text, says) => {
-  expect(changeOfValue({ name: 'v', type } as Parameter, parseJson(text)) ?? 'none').toContain(says);
-});
+])(
+  'a template parameter gets a warning only if the cluster would change its number: type %s, value %s, warning: %s',
+  (type, text, says) => {
+    expect(changeOfValue({ name: 'v', type } as Parameter, parseJson(text)) ?? 'none').toContain(says);
+  },
+);
 
-describe('a condition in a template', () => {
+describe('a condition in a WorkflowTemplate', () => {
   const tasks = { give: (value: unknown) => value, mark: () => 'ran' };
   const gated = (type: string, when: string) => ({
     parameters: [{ name: 'v', type }],
@@ -107,12 +113,12 @@ describe('a condition in a template', () => {
       'ran',
     ],
     ['array', [{ v: 2 }], 'parameters.v.exists(parameters, parameters.v == result)', 'ran'],
-  ])('reads the %s %j in %s', async (type, value, when, want) => {
+  ])('can read a parameter of any type: the %s %j in `%s`', async (type, value, when, want) => {
     const run = await runWorkflow(withoutTemplate(storedSpec({ main: gated(type, when) }, { v: value })), { tasks });
     expect(run).toMatchObject({ state: 'Succeeded', result: want });
   });
 
-  test("reads its own template's parameters and steps when the template is a step", async () => {
+  test("reads its own template's parameters and steps when that template is nested in another", async () => {
     const inner = gated('integer', 'steps.first.result == parameters.v');
     const main = {
       parameters: [{ name: 'v', type: 'integer' }],
@@ -122,7 +128,7 @@ describe('a condition in a template', () => {
     expect(run.result).toBe('ran');
   });
 
-  test('reads a parameter in the condition that ends a loop', async () => {
+  test('can read a parameter in the `until` of a loop', async () => {
     const main = {
       parameters: [{ name: 'v', type: 'integer' }],
       chain: [
@@ -135,7 +141,7 @@ describe('a condition in a template', () => {
     expect(run.result).toBe(3);
   });
 
-  test('is refused if it names an unknown parameter, or one whose value is the result of a step', () => {
+  test("is rejected if it names an unknown parameter, or a parameter whose value is a step's result", () => {
     expect(() => storedSpec({ main: gated('integer', 'parameters.w > 1') }, { v: 1 })).toThrow(
       'uses "w", which is not a parameter',
     );

@@ -23,7 +23,7 @@ const tasks = {
 const plus =
   '{ parameters: [{ name: by, type: integer }], chain: [{ name: sum, task: add, args: [{ $parameter: by }] }] }';
 
-test('a template gets the previous result and returns its last result, also within another template', async () => {
+test('a WorkflowTemplate used as a step gets the previous result and returns its last result, even inside another template', async () => {
   const run = await runWorkflow(
     file({
       plus,
@@ -41,7 +41,7 @@ test('a template gets the previous result and returns its last result, also with
   expect(run).toMatchObject({ state: 'Succeeded', result: [15, 5, 15] });
 });
 
-test('a map runs a template for each item, and a template can map over its input or over a result', async () => {
+test('a map can run a WorkflowTemplate for each item, and a template can map over its input or over an earlier result', async () => {
   const run = await runWorkflow(
     file({
       plus,
@@ -55,7 +55,7 @@ test('a map runs a template for each item, and a template can map over its input
   expect(run).toMatchObject({ state: 'Succeeded', result: [12, 13] });
 });
 
-test('a template can be a callback, an errback, and a member that others wait for or that may fail', async () => {
+test('a WorkflowTemplate can be used as a callback, as an errback, and as a group member with `dependsOn` or `onFailure`', async () => {
   const run = await runWorkflow(
     file({
       plus,
@@ -72,7 +72,7 @@ test('a template can be a callback, an errback, and a member that others wait fo
   expect(run.calls.map(({ result }) => result)).toEqual(expect.arrayContaining([8, 'alarm']));
 });
 
-test("retry starts a template again with its first input, and runs the template's finally once for each attempt", async () => {
+test('`retry` on a template step restarts the template with its original input, and runs its `finally` tasks once for each attempt', async () => {
   let calls = 0;
   const flaky = (value: number) => {
     calls += 1;
@@ -98,7 +98,7 @@ test("retry starts a template again with its first input, and runs the template'
   ]);
 });
 
-test("a template's own retry ends before its finally, as when it runs alone", async () => {
+test('a WorkflowTemplate used as a step finishes its own retries before its `finally` tasks run, as when it runs alone', async () => {
   const run = await runWorkflow(
     file({
       broken: '{ chain: [{ task: fail }], retry: { maxRetries: 1 }, finally: [{ task: list }] }',
@@ -109,7 +109,7 @@ test("a template's own retry ends before its finally, as when it runs alone", as
   expect([run.state, ...run.calls.map(({ task }) => task)]).toEqual(['Failed', 'fail', 'fail', 'list']);
 });
 
-test('a template can be repeated, and can repeat as often as a parameter says', async () => {
+test("a WorkflowTemplate can be the body of a `repeat` loop, and can take its own loop's `maxTimes` from a parameter", async () => {
   const run = await runWorkflow(
     file({
       count: `{ parameters: [{ name: times, type: integer }],
@@ -122,7 +122,7 @@ test('a template can be repeated, and can repeat as often as a parameter says', 
   expect(run).toMatchObject({ state: 'Succeeded', result: 9 });
 });
 
-test('each use of a template has a signal of its own, also in a map', async () => {
+test('each use of a WorkflowTemplate with a `wait` step waits for a signal of its own, even in a map', async () => {
   const run = await runWorkflow(
     file({
       ask: '{ parameters: [{ name: within, type: string, default: 1h }], wait: ok, type: integer, waitLimit: { $parameter: within } }',
@@ -135,7 +135,7 @@ test('each use of a template has a signal of its own, also in a map', async () =
   expect(run).toMatchObject({ state: 'Succeeded', result: [1, 2, [3, 3], null] });
 });
 
-test("a cancel reaches the tasks of a template, and runs the template's finally", async () => {
+test("cancelling a workflow cancels the tasks of a nested template, and runs that template's `finally` tasks", async () => {
   const run = await startWorkflow(
     file({
       slow: '{ chain: [{ task: give, countdown: 1h }], finally: [{ task: list }] }',
@@ -152,11 +152,14 @@ test.each([
   [{ main: '{ chain: [{ template: { name: absent } }] }' }, 'does not contain WorkflowTemplate absent'],
   [{ a: '{ chain: [{ template: { name: b } }] }', b: '{ chain: [{ template: { name: a } }] }' }, 'a → b → a'],
   [{ inner: '{ task: unknown }', main: '{ chain: [{ template: { name: inner } }] }' }, 'unknown'],
-])('%j is refused before any task runs', async (specs, says) => {
-  await expect(runWorkflow(file(specs), { tasks })).rejects.toThrow(says);
-});
+])(
+  'a missing template, a cycle of templates or an unknown task in a template is rejected before any task runs: %j',
+  async (specs, says) => {
+    await expect(runWorkflow(file(specs), { tasks })).rejects.toThrow(says);
+  },
+);
 
-test("a map's item can be passed as a parameter through the step that the error suggests, and null stays null", async () => {
+test("the workaround that the error suggests for passing a map's item to a template parameter works, and keeps null as null", async () => {
   const sync =
     '{ parameters: [{ name: days, type: integer, default: 7 }], task: give, immutable: true, args: [{ $parameter: days }] }';
   const step = '{ template: { name: sync, parameters: { days: { $result: item.days } } } }';

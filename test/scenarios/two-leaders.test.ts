@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { ApartWorld } from './separate-broker-world.ts';
 
-test('a leader that is cut off from the API server sends nothing that its successor sends', async () => {
+test('a leader that has lost contact with the API server does not duplicate the task messages that its successor sends', async () => {
   const world = new ApartWorld();
   world.broker = 'Takes';
   const { broker } = world.ports();

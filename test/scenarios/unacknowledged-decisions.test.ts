@@ -18,8 +18,8 @@ function storeWith({ store }: RunWorld, changes: Partial<RunStore>): RunStore {
   });
 }
 
-describe('a decision whose write Redis has not acknowledged', () => {
-  test('is neither shown nor handed over by a closing engine', async () => {
+describe("a change to a run's state that Redis has not acknowledged", () => {
+  test('is left out of the state that the operator remembers when it stops driving the run', async () => {
     const world = new RunWorld();
     let hangs = false;
     const advance: RunStore['advance'] = (...given) =>
@@ -36,7 +36,7 @@ describe('a decision whose write Redis has not acknowledged', () => {
     expect(toldBy(remembered)).toEqual(toldBy((await world.store.read(key))!));
   });
 
-  test('is discarded if the store refuses it, so a former leader reports none of its own decisions', async () => {
+  test('is discarded if Redis rejects the write, so a former leader never reports the change', async () => {
     const world = new RunWorld();
     const old = await world.begin(await world.engine(), { group: [{ task: 'a' }, { task: 'b' }] });
     await world.begin(await world.engine(), { group: [{ task: 'a' }, { task: 'b' }] });
@@ -58,7 +58,7 @@ describe('a decision whose write Redis has not acknowledged', () => {
     expect(state.kept.get(1)).toBeUndefined();
   });
 
-  test('is made again if the store did not answer', async () => {
+  test('is computed and written again if Redis did not answer', async () => {
     const world = new RunWorld();
     let isAway = false;
     const advance: RunStore['advance'] = (...given) =>
@@ -75,7 +75,7 @@ describe('a decision whose write Redis has not acknowledged', () => {
   });
 });
 
-test('a run is eventually written back, however often its shard is taken over meanwhile', async () => {
+test("a run that Redis has lost is eventually restored, even if other operators' takeovers make Redis reject the write several times", async () => {
   const world = new RunWorld();
   let refusals = 7;
   const restore: RunStore['restore'] = (...given) => {

@@ -16,7 +16,7 @@ test("an error thrown outside a task's promise fails that task, and no other", a
   expect(run.failures).toMatchObject([{ task: 'emits', type: 'RangeError', message: 'nobody listens' }]);
 });
 
-test('an error thrown after its task has ended is reported, and fails no task', async () => {
+test("an uncaught error that a task's code throws after the task has ended is logged, and fails no task", async () => {
   const told = vi.spyOn(console, 'error').mockReturnValue();
   const late = Promise.withResolvers<undefined>();
   const forgets = (): string => {

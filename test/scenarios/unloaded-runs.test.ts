@@ -18,7 +18,7 @@ async function unloaded(count: number) {
   return { world, woken };
 }
 
-test('after Redis is flushed, one lost run triggers a single check of all unloaded runs', async () => {
+test("after Redis is flushed, all waiting runs that were unloaded from the operator's memory are woken once, and not polled afterwards", async () => {
   const { world, woken } = await unloaded(30);
   world.store.revert();
   await world.clock.advance(6_000);
@@ -55,7 +55,7 @@ test.each([
   { before: 'its task is due', pools: [], minutes: 59 },
   { before: 'a pool starts a pod ahead', pools: [{ spec: { autoscaling: { startAhead: '20m' } } }], minutes: 39 },
 ])(
-  'a run is loaded a minute before $before, and its task counts as scheduled throughout',
+  'a run that was unloaded from memory during a countdown is reloaded a minute before $before, and its task always counts as scheduled',
   async ({ pools, minutes }) => {
     const run = await ComposedRun.begin(late);
     const scheduled = () => [...(run.engine.scheduled()?.values() ?? [])];
@@ -67,7 +67,7 @@ test.each([
   },
 );
 
-test('the task of an unloaded run no longer counts as scheduled once its Workflow is deleted', async () => {
+test('the delayed task of a run that was unloaded from memory no longer counts as scheduled once its Workflow is deleted', async () => {
   const { engine, driver } = await ComposedRun.begin(late);
   engine.unload(driver, () => undefined);
   await engine.endOrphan(driver.run.key, []);
@@ -77,20 +77,23 @@ test('the task of an unloaded run no longer counts as scheduled once its Workflo
 test.each([
   { limit: 'its deadline', settings: { deadlineMs: 600_000 }, step: {} },
   { limit: 'the expiry of its task', settings: {}, step: { expires: '10m' } },
-])('a suspended run is loaded at $limit', async ({ settings, step }) => {
-  const world = new RunWorld();
-  world.settings = { ...world.settings, ...settings, suspended: true };
-  expect(await minutesUnloaded(await ComposedRun.begin({ task: 'held', ...step }, world))).toBe(10);
-});
+])(
+  "a suspended run that was unloaded from the operator's memory is reloaded in time for $limit",
+  async ({ settings, step }) => {
+    const world = new RunWorld();
+    world.settings = { ...world.settings, ...settings, suspended: true };
+    expect(await minutesUnloaded(await ComposedRun.begin({ task: 'held', ...step }, world))).toBe(10);
+  },
+);
 
-test('a former leader leaves the notification of a signal to its successor', async () => {
+test('a former leader does not consume the notification that a `wait` step got its signal, so the new leader can', async () => {
   const run = await ComposedRun.begin({ wait: 'ok' });
   run.world.leading = false;
   await run.signal('ok', true);
   expect(await run.world.store.takeSignalled()).toEqual([run.driver.run.key.uid]);
 });
 
-test('results, and references to large values, outlive a wait during which the results of the tasks expire', async () => {
+test("earlier results still reach later steps after a 30-day `wait` step during which the tasks' stored results expire", async () => {
   const large = { 'arpeggio.dev/value': `s3://b/p/aaaaaaaa-bbbb-4000-8000-000000000000/${'a'.repeat(64)}`, bytes: 3e6 };
   const named = ['model', 'rows', 'tuned'].map((name) => ({ $result: name }));
   const run = await ComposedRun.begin({
@@ -115,19 +118,22 @@ test('results, and references to large values, outlive a wait during which the r
 test.each([
   { why: 'a wait beyond a short result_expires', slow: { wait: 'ok', waitLimit: '10m' }, ms: 601_000 },
   { why: 'a countdown beyond a day', slow: { task: 'late', countdown: '2d' }, ms: 2 * 86_400_000 + 1_000 },
-])('a Celery errback finds the failure of a task after $why', async ({ slow, ms }) => {
-  const world = new RunWorld();
-  const { router } = world;
-  world.router = (...words) => ({ ...router(...words), carriesErrbacks: true });
-  const run = await ComposedRun.begin({ group: [{ task: 'boom' }, slow], linkError: [{ task: 'alert' }] }, world);
-  const { id } = await run.fail('KeyError');
-  run.engine.close();
-  await world.results.forget([id]);
-  await world.clock.advance(ms);
-  await run.restart();
-  if ('task' in slow) await run.succeed(1);
-  const carrier = decodeCarrier(JSON.stringify(world.take().args) as JsonText);
-  expect(await world.results.read([carrier.ok ? carrier.value.failed.id : ''])).toEqual([
-    expect.stringContaining('KeyError'),
-  ]);
-});
+])(
+  "a Celery errback can still read the failed task's result, although that result expired during $why",
+  async ({ slow, ms }) => {
+    const world = new RunWorld();
+    const { router } = world;
+    world.router = (...words) => ({ ...router(...words), carriesErrbacks: true });
+    const run = await ComposedRun.begin({ group: [{ task: 'boom' }, slow], linkError: [{ task: 'alert' }] }, world);
+    const { id } = await run.fail('KeyError');
+    run.engine.close();
+    await world.results.forget([id]);
+    await world.clock.advance(ms);
+    await run.restart();
+    if ('task' in slow) await run.succeed(1);
+    const carrier = decodeCarrier(JSON.stringify(world.take().args) as JsonText);
+    expect(await world.results.read([carrier.ok ? carrier.value.failed.id : ''])).toEqual([
+      expect.stringContaining('KeyError'),
+    ]);
+  },
+);

@@ -48,13 +48,16 @@ test.each<Row>([
     says: 'spec.group[1]: the task was not sent before it expired: it was waiting for the cached result of an equal call that Workflow',
     spec: { group: [{}, { expires: '5s' }].map((limit) => ({ task: 'a', cache: { ttl: '1h' }, ...limit })) },
   },
-])('an exceeded limit names what the task waited for: $says', async ({ says, spec = waiting, prepare }) => {
-  const world = new RunWorld();
-  prepare?.(world);
-  expect(await messageOf(world, await world.begin(await world.engine(), spec))).toContain(says);
-});
+])(
+  'the error for an exceeded wait limit says what the task was waiting for: $says',
+  async ({ says, spec = waiting, prepare }) => {
+    const world = new RunWorld();
+    prepare?.(world);
+    expect(await messageOf(world, await world.begin(await world.engine(), spec))).toContain(says);
+  },
+);
 
-test('an exceeded limit names a broker that accepts no messages', async () => {
+test("the error for an exceeded `waitLimit` says so if the broker did not accept the task's message", async () => {
   const world = new ApartWorld();
   const { driver } = await world.begun(waiting);
   expect(await messageOf(world, driver)).toContain(`${notSent}: the broker did not accept its message`);

@@ -25,14 +25,14 @@ function inLists(value: unknown, lists: number): unknown {
   return Array.from({ length: lists }).reduce((inner) => [inner], value);
 }
 
-describe('nested elements', () => {
-  test('of every kind run at a depth of 16', async () => {
+describe('nested chains, groups, chords and maps', () => {
+  test('run at a depth of 16', async () => {
     const { spec, lists } = nested(one, 15);
     const { root, stored } = await ran(spec);
     expect([root, stored?.result]).toEqual(['Succeeded', inLists(1, lists)]);
   });
 
-  test('pass a failure at a depth of 16 up to the root', async () => {
+  test('propagate a failure at a depth of 16 up to the whole workflow', async () => {
     const { spec } = nested({ task: 'boom' }, 15);
     const { root, stage, message } = await ran({ ...spec, linkError: [{ task: 'told' }] });
     expect([root, stage]).toEqual(['Failed', 'Ended']);
@@ -90,7 +90,7 @@ describe('nested elements', () => {
       },
       want: [],
     },
-  ])('run correctly: $why', async ({ spec, want }) => {
+  ])('return the expected result: $why', async ({ spec, want }) => {
     const { root, stage, stored, names } = await ran(spec);
     expect([root, stage, stored?.result]).toEqual(['Succeeded', 'Ended', want]);
     expect(names).not.toContain('told');
@@ -118,7 +118,7 @@ describe('a map of 100,000 items', () => {
     await settle(10);
   }
 
-  test('runs each item once, reports the failed ones, and reruns only those', async () => {
+  test('runs each item once, reports the failed items, and reruns only those items on a retry', async () => {
     const world = new RunWorld();
     world.slots = 5_000;
     const driver = await world.begin(await world.engine(), { map: { task: 'add', range: members } });
@@ -143,7 +143,7 @@ describe('a map of 100,000 items', () => {
   });
 });
 
-test('a wide run sends fewer messages at a time while a narrow one is active, and as many as before afterwards', async () => {
+test('a run with a large map publishes smaller batches while a small run is active, and returns to full batches afterwards', async () => {
   const world = new RunWorld();
   world.slots = 10_000;
   const engine = await world.engine();

@@ -7,7 +7,7 @@ const noTime = (started: number): void => expect(performance.now() - started).to
 const atMs = (calls: readonly { readonly at: Date }[]): readonly number[] =>
   calls.map(({ at }) => at.getTime() - Date.UTC(2026, 0, 1));
 
-describe('runWorkflow', () => {
+describe('the test helper `runWorkflow`', () => {
   test('runs a workflow to its end, and reports its calls, results and states', async () => {
     const spec = {
       chain: [
@@ -92,7 +92,7 @@ describe('runWorkflow', () => {
     expect(atMs(run.calls)).toEqual([0, 10_000, 30_000]);
   });
 
-  test('reports failures and the outcomes of handlers', async () => {
+  test('reports failed tasks, and the outcomes of errbacks and `finally` tasks', async () => {
     const run = await runWorkflow(
       {
         chain: [{ task: 'divide', args: [1, 0] }, { task: 'divide' }],
@@ -119,7 +119,7 @@ describe('runWorkflow', () => {
     expect(run.stateOf('spec.chain[1]')).toBe('Skipped');
   });
 
-  test('names the item of each call within a map', async () => {
+  test('reports which map item each task call belongs to', async () => {
     const run = await runWorkflow(
       { map: { each: { chain: [{ task: 'inc' }, { task: 'inc' }] }, over: [10, 20] } },
       {
@@ -221,7 +221,7 @@ describe('runWorkflow', () => {
     expect(run.clock.elapsedMs).toBeLessThan(1_000);
   });
 
-  test('waits for real work, which takes no virtual time', async () => {
+  test("waits for a task's real asynchronous work without advancing the virtual clock", async () => {
     const run = await runWorkflow(
       { task: 'real' },
       { tasks: { real: () => new Promise((resolve) => setTimeout(resolve, 30, 'done')) } },
@@ -265,7 +265,7 @@ describe('runWorkflow', () => {
       { task: 'b' },
       'spec.task: the option "tasks" does not have this task; the known tasks are: a',
     ],
-  ])('rejects %s', async (_why, spec, message) => {
+  ])('rejects bad input with an explanation: %s', async (_why, spec, message) => {
     await expect(runWorkflow(spec, { tasks: { a: () => 1 } })).rejects.toThrow(message);
   });
 
@@ -298,7 +298,7 @@ describe('runWorkflow', () => {
   });
 });
 
-describe('startWorkflow', () => {
+describe('the test helper `startWorkflow`', () => {
   const chain = { chain: [{ task: 'a', countdown: '1h' }, { task: 'b' }], finally: [{ task: 'tidy' }] };
   const tasks = { a: () => sleep('10m'), b: () => 'done', tidy: () => null };
 
@@ -313,7 +313,7 @@ describe('startWorkflow', () => {
     expect(run).toMatchObject({ state: 'Succeeded', result: 'done', clock: { elapsedMs: 70 * 60_000 } });
   });
 
-  test('can cancel a run, whose handlers still run', async () => {
+  test('can cancel a run, whose `finally` tasks still run', async () => {
     const run = await startWorkflow(chain, { tasks });
     await run.clock.advance('65m');
     await run.cancel();
@@ -323,7 +323,7 @@ describe('startWorkflow', () => {
     expect(run.handlers).toMatchObject([{ task: 'tidy', state: 'Succeeded' }]);
   });
 
-  test('records a call as Stopped after maxFailures or a hard time limit, and as Failed after a soft one', async () => {
+  test('records a task call as Stopped after `maxFailures` or a hard time limit, and as Failed after a soft time limit', async () => {
     const group = [
       { task: 'a', timeLimit: '1m', onFailure: 'Continue' },
       { task: 'a', softTimeLimit: '2m' },

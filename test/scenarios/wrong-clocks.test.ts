@@ -36,22 +36,25 @@ describe.each<Offsets>([
   { operator: -90_000 },
   { operator: 90_000 },
   { apiServer: 90_000 },
-])('with clocks that are off by %o ms', (offsets) => {
-  test('a step is sent at its eta', async () => {
+])('when clocks in the cluster are wrong (offsets in ms: %o)', (offsets) => {
+  test('a workflow step is still sent at its `eta`', async () => {
     const { world, begin, inSeconds } = await worldWith(offsets);
     await begin({ task: 'a', eta: inSeconds(20) });
     await expectSentAfter(world, 20);
   });
 
-  test.each(['relative', 'absolute'])('a step carries its %s expires, and is withdrawn then', async (form) => {
-    const { world, begin, inSeconds } = await worldWith(offsets);
-    const expires = inSeconds(20);
-    const driver = await begin({ task: 'a', expires: form === 'relative' ? '20s' : expires });
-    await world.clock.advance(19_900);
-    expect(world.waiting.map((text) => JSON.parse(text) as unknown)).toMatchObject([{ headers: { expires } }]);
-    await world.clock.advance(200);
-    expect([world.waiting, driver.run.view.evaluation.states[0]]).toEqual([[], 'Failed']);
-  });
+  test.each(['relative', 'absolute'])(
+    "a step's message carries the right time for its %s `expires`, and is removed from the queue at that time",
+    async (form) => {
+      const { world, begin, inSeconds } = await worldWith(offsets);
+      const expires = inSeconds(20);
+      const driver = await begin({ task: 'a', expires: form === 'relative' ? '20s' : expires });
+      await world.clock.advance(19_900);
+      expect(world.waiting.map((text) => JSON.parse(text) as unknown)).toMatchObject([{ headers: { expires } }]);
+      await world.clock.advance(200);
+      expect([world.waiting, driver.run.view.evaluation.states[0]]).toEqual([[], 'Failed']);
+    },
+  );
 });
 
 test.each([-90_000, 90_000])("a countdown ignores a jump of the operator's clock by %d ms", async (jumpMs) => {
@@ -62,10 +65,13 @@ test.each([-90_000, 90_000])("a countdown ignores a jump of the operator's clock
   await expectSentAfter(world, 2);
 });
 
-test.each(['before', 'after'])('a step waits for its eta if Redis jumps ahead just %s its run begins', async (when) => {
-  const { world, offsets, begin, inSeconds } = await worldWith({});
-  if (when === 'before') offsets.redis = 90_000;
-  await begin({ task: 'a', eta: inSeconds(20) });
-  offsets.redis = 90_000;
-  await expectSentAfter(world, 20);
-});
+test.each(['before', 'after'])(
+  "a workflow step still waits for its `eta` if Redis's clock jumps ahead just %s the run begins",
+  async (when) => {
+    const { world, offsets, begin, inSeconds } = await worldWith({});
+    if (when === 'before') offsets.redis = 90_000;
+    await begin({ task: 'a', eta: inSeconds(20) });
+    offsets.redis = 90_000;
+    await expectSentAfter(world, 20);
+  },
+);

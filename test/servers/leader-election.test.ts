@@ -108,8 +108,8 @@ async function contend(leaseName: string, pod: string = randomUUID()): Promise<C
 
 const leading = (...contenders: readonly Contender[]): readonly boolean[] => contenders.map((each) => each.isLeading());
 
-describe("the leader's Lease", () => {
-  test('has one holder, and is handed over at once when that one stops', async () => {
+describe("in the operator's leader election", () => {
+  test('the Lease has one holder, and is handed over at once when the holder stops', async () => {
     const [first, second] = [await contend('clean'), await contend('clean')];
     await time.pass(10_000);
     expect(leading(first, second)).toEqual([true, false]);
@@ -118,7 +118,7 @@ describe("the leader's Lease", () => {
     expect(leading(first, second)).toEqual([false, true]);
   });
 
-  test('passes to another operator when its holder is cut off, and the old term ends shortly afterwards', async () => {
+  test('another operator takes the Lease when the leader cannot reach the API server, and the old leader steps down shortly afterwards', async () => {
     const [first, second] = [await contend('cut-off'), await contend('cut-off')];
     first.api.fail(() => unavailable);
     await time.pass(durationSeconds * 1_000 - renewIntervalMs);
@@ -132,7 +132,7 @@ describe("the leader's Lease", () => {
     expect(leading(first, second)).toEqual([false, true]);
   });
 
-  test('ends the term of a leader that was cut off as soon as it learns of its successor', async () => {
+  test('a leader that had lost contact with the API server steps down as soon as it learns of its successor', async () => {
     const [first, second] = [await contend('back'), await contend('back')];
     first.api.fail(() => unavailable);
     await time.pass(durationSeconds * 1_000 + 2 * lookMs);
@@ -142,7 +142,7 @@ describe("the leader's Lease", () => {
     expect(leading(first, second)).toEqual([false, true]);
   });
 
-  test('stays with its holder while the API server is unresponsive for some seconds', async () => {
+  test('the leader keeps the Lease while the API server is unavailable to all operators for some seconds', async () => {
     const both = [await contend('away'), await contend('away')] as const;
     for (const { api } of both) api.fail(() => unavailable);
     const seen = new Set<string>();
@@ -152,7 +152,7 @@ describe("the leader's Lease", () => {
     expect([...seen]).toEqual(['true,false']);
   });
 
-  test('outlives a short failure of the API server', async () => {
+  test('a lone leader keeps leading without interruption through a short failure of the API server', async () => {
     const only = await contend('short');
     let terms = 1;
     only.api.fail(() => unavailable);
@@ -163,7 +163,7 @@ describe("the leader's Lease", () => {
     expect([only.isLeading(), terms]).toEqual([true, 1]);
   });
 
-  test('is taken at once by a new process in the same pod, because the old process is dead', async () => {
+  test('a restarted operator in the same pod takes the Lease at once, because the old process is dead', async () => {
     const first = await contend('restart', 'pod-a');
     first.api.fail(() => unavailable);
     const second = await contend('restart', 'pod-a');

@@ -45,7 +45,7 @@ function asNewerRabbit(sent: Buffer): Buffer {
   );
 }
 
-test('queues of both types are declared on a RabbitMQ that supports a consumer timeout only for quorum queues', async () => {
+test('classic and quorum queues can both be declared on a RabbitMQ that supports a consumer timeout only for quorum queues', async () => {
   const port = await portOf(
     createServer((client) => {
       const server = connect(rabbit.address.port, rabbit.address.host).on('error', () => client.destroy());
@@ -77,7 +77,7 @@ test('a classic queue is declared as classic where quorum is the default type', 
   expect(made).toMatchObject([{ type: 'quorum' }, { type: 'classic' }, { type: 'classic' }]);
 });
 
-test('public certificate authorities stay trusted when a connection has a private one for its other server', async () => {
+test('public certificate authorities stay trusted when a private certificate authority is configured as well', async () => {
   const [publicOne, privateOne, before] = [makeCertificate(), makeCertificate(), getCACertificates()];
   setDefaultCACertificates([readFileSync(publicOne.ca)]);
   onTestFinished(() => setDefaultCACertificates(before));
@@ -125,7 +125,7 @@ test('the run history picks up a certificate authority and an account that are a
   expect(accepted).toBe('works');
 });
 
-test('all values of a run are deleted from a store that lists them in short pages', async () => {
+test('all large values of a run are deleted from an S3 store that lists its objects in short or empty pages', async () => {
   const pages = [['run/a', 'run/b'], [], ['run/c']];
   const deleted: string[] = [];
   const port = await serve(({ method, url = '' }, response) => {
@@ -145,32 +145,35 @@ test.for([
   ['', 'application/json', 0],
   ['http/protobuf', 'application/x-protobuf', 0],
   ['grpc', 'application/x-protobuf', 1],
-] as const)("traces follow OpenTelemetry's variables, with the protocol '%s'", async ([protocol, type, warnings]) => {
-  const sent = Promise.withResolvers<readonly [string | undefined, string]>();
-  const port = await serve((request, response) => {
-    void buffer(request).then((body) => {
-      sent.resolve([request.headers['content-type'], body.toString('latin1')]);
-      response.setHeader('connection', 'close').end();
+] as const)(
+  "trace export follows OpenTelemetry's environment variables, with the protocol set to '%s'",
+  async ([protocol, type, warnings]) => {
+    const sent = Promise.withResolvers<readonly [string | undefined, string]>();
+    const port = await serve((request, response) => {
+      void buffer(request).then((body) => {
+        sent.resolve([request.headers['content-type'], body.toString('latin1')]);
+        response.setHeader('connection', 'close').end();
+      });
     });
-  });
-  vi.stubEnv('OTEL_EXPORTER_OTLP_ENDPOINT', `http://127.0.0.1:${port}`);
-  vi.stubEnv('OTEL_EXPORTER_OTLP_PROTOCOL', protocol);
-  vi.stubEnv('OTEL_SERVICE_NAME', 'own-name');
-  vi.stubEnv('OTEL_RESOURCE_ATTRIBUTES', 'deployment.environment=eu%20west');
-  const warn = vi.fn<() => void>();
-  const traces = new OtlpTraces({ service: 'arpeggio-operator', about: { pod: 'pod-7' }, ratio: 1, log: { warn } });
-  const ids = { traceId: '1'.repeat(32), spanId: '2'.repeat(16), isSampled: true };
-  traces.add({
-    ...ids,
-    kind: 'Internal',
-    name: 'a span',
-    startMs: 1,
-    endMs: 2,
-    outcome: 'Succeeded',
-    attributes: {},
-  });
-  await traces.close();
-  const [contentType, body] = await sent.promise;
-  const said = ['own-name', 'eu west', 'pod-7', 'a span', 'arpeggio-operator'].map((text) => body.includes(text));
-  expect([contentType, said, warn.mock.calls.length]).toEqual([type, [true, true, true, true, false], warnings]);
-});
+    vi.stubEnv('OTEL_EXPORTER_OTLP_ENDPOINT', `http://127.0.0.1:${port}`);
+    vi.stubEnv('OTEL_EXPORTER_OTLP_PROTOCOL', protocol);
+    vi.stubEnv('OTEL_SERVICE_NAME', 'own-name');
+    vi.stubEnv('OTEL_RESOURCE_ATTRIBUTES', 'deployment.environment=eu%20west');
+    const warn = vi.fn<() => void>();
+    const traces = new OtlpTraces({ service: 'arpeggio-operator', about: { pod: 'pod-7' }, ratio: 1, log: { warn } });
+    const ids = { traceId: '1'.repeat(32), spanId: '2'.repeat(16), isSampled: true };
+    traces.add({
+      ...ids,
+      kind: 'Internal',
+      name: 'a span',
+      startMs: 1,
+      endMs: 2,
+      outcome: 'Succeeded',
+      attributes: {},
+    });
+    await traces.close();
+    const [contentType, body] = await sent.promise;
+    const said = ['own-name', 'eu west', 'pod-7', 'a span', 'arpeggio-operator'].map((text) => body.includes(text));
+    expect([contentType, said, warn.mock.calls.length]).toEqual([type, [true, true, true, true, false], warnings]);
+  },
+);

@@ -68,7 +68,7 @@ describe('a blocked event loop is not mistaken for a silent server', () => {
   });
 });
 
-describe.concurrent('a transfer that outlasts the deadline gets through a slow link', () => {
+describe.concurrent('a large transfer over a slow link is not cut off by the network timeout', () => {
   test('to and from Redis', async ({ expect }) => {
     const client = await connect(closing(await openSlowLink(redisPort(), 4 * mib)).port, 3_000);
     await client.set('large', Buffer.alloc(40 * mib));
@@ -99,7 +99,7 @@ describe.concurrent('a transfer that outlasts the deadline gets through a slow l
   });
 });
 
-describe.concurrent('a wait ends at its deadline', () => {
+describe.concurrent('a network timeout ends the wait', () => {
   test('for a Redis that is silent, although further commands are sent', async ({ expect }) => {
     const proxy = closing(await openFaultyProxy(redisPort()));
     const client = await connect(proxy.port, 2_000);
@@ -109,7 +109,7 @@ describe.concurrent('a wait ends at its deadline', () => {
     await expect.poll(() => client.status).toBe('end');
   });
 
-  test('for a silent subscription, which is then renewed', within, async ({ expect }) => {
+  test('for a silent Redis subscription, which is then renewed', within, async ({ expect }) => {
     const proxy = closing(await openFaultyProxy(redisPort()));
     const [subscriber, publisher, heard] = [open(proxy.port), redis.client(), [] as string[]];
     subscriber.on('ready', () => void subscriber.subscribe('news'));
@@ -120,20 +120,24 @@ describe.concurrent('a wait ends at its deadline', () => {
     await expect.poll(() => publisher.publish('news', 'late').then(() => heard), poll).toContain('late');
   });
 
-  test('for a Redis that is loading, and the client goes on when it has loaded', within, async ({ expect }) => {
-    const server = await startRedis({ plain: true, settings: slowLoadSettings });
-    closers.push(() => server.stop());
-    const finishLoading = await restartLoading(server);
-    const client = open(server.port);
-    await Promise.all([
-      expect(connect(server.port, 10_000)).rejects.toThrow('LOADING'),
-      expect(client.get('a')).rejects.toThrow('max retries'),
-    ]);
-    await finishLoading();
-    await expect.poll(() => client.get('a'), within).toBeNull();
-  });
+  test(
+    'for a Redis that is loading its data, and the client continues once loading is done',
+    within,
+    async ({ expect }) => {
+      const server = await startRedis({ plain: true, settings: slowLoadSettings });
+      closers.push(() => server.stop());
+      const finishLoading = await restartLoading(server);
+      const client = open(server.port);
+      await Promise.all([
+        expect(connect(server.port, 10_000)).rejects.toThrow('LOADING'),
+        expect(client.get('a')).rejects.toThrow('max retries'),
+      ]);
+      await finishLoading();
+      await expect.poll(() => client.get('a'), within).toBeNull();
+    },
+  );
 
-  test('for an AMQP request that heartbeats would not end, and the next one uses a new connection', async ({
+  test('for an unanswered AMQP request long before heartbeats would, and the next request uses a new connection', async ({
     expect,
   }) => {
     const proxy = closing(await openFaultyProxy(rabbit.address.port));

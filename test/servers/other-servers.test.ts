@@ -19,7 +19,7 @@ import { resultStoreSuite } from '../conformance/stores/result-store-suite.ts';
 import { runStoreSuite } from '../conformance/run-store/run-store-suite.ts';
 
 /** What differs between servers: how they refuse, and how they run our scripts. All else is tried on one of them. */
-describe.each(otherServers)('on %s', (name) => {
+describe.each(otherServers)('on the Redis-compatible server %s', (name) => {
   let server = '';
   beforeAll(async () => {
     server = await otherServerPath(name);
@@ -31,7 +31,7 @@ describe.each(otherServers)('on %s', (name) => {
     for (const each of consumers) each.close();
   });
 
-  test('a connection is ready', async () => {
+  test('the operator can open its broker and result connection', async () => {
     const url = redis.url();
     const parsed = parseConnection({ broker: url, results: url });
     if (!parsed.ok) throw new Error(parsed.error.message);
@@ -47,7 +47,7 @@ describe.each(otherServers)('on %s', (name) => {
       (error: unknown) => error,
     );
 
-  test('a script error for a wrong key type or a missing permission is distinguished from an unreachable server', async () => {
+  test("a Lua script's error for a wrong key type or a missing permission is distinguished from an unreachable server", async () => {
     const own = client();
     await own.set('text', '1');
     expect(isWrongType(await refused(own, "return redis.call('LLEN', 'text')"))).toBe(true);
@@ -62,7 +62,7 @@ describe.each(otherServers)('on %s', (name) => {
     });
   });
 
-  test('a script that runs out of memory is reported as out of memory', async () => {
+  test("a Lua script's out-of-memory error is reported as WritesRefused", async () => {
     const own = client();
     await own.config('SET', 'maxmemory', '1');
     const error = await refused(own, "return redis.call('SET', 'x', '1')");
@@ -71,7 +71,7 @@ describe.each(otherServers)('on %s', (name) => {
     expect(describeRedisFailure(address, error)).toMatchObject({ reason: 'WritesRefused' });
   });
 
-  test('a full server accepts results until its reserve is used up, and always accepts bounded writes', async () => {
+  test('results are still stored up to a small margin above `maxmemory`, and fixed-size writes such as counters always succeed', async () => {
     const own = client();
     await own.setrange('ballast', 20_000_000, 'x');
     const limit = Number(/used_memory:(\d+)/.exec(await own.info('memory'))?.[1]) - 500_000;
@@ -113,9 +113,9 @@ describe.each(otherServers)('on %s', (name) => {
     }),
   );
 
-  describe('the run store', () => {
+  describe('the store for the state of workflow runs', () => {
     runStoreSuite(() => Promise.resolve(openRedisRunStore(client(), '', client())));
   });
 
-  describe('the script that ends steps', () => endStepsSuite(redis, 1));
+  describe('the Lua script that records the end of workflow steps', () => endStepsSuite(redis, 1));
 });

@@ -89,7 +89,7 @@ async function place(): Promise<Place> {
 }
 
 describe('a worker on RabbitMQ', () => {
-  test('claims no more messages than it has free slots, and leaves nothing behind', async () => {
+  test('takes no more messages than it has free capacity for, and leaves no bookkeeping in Redis after it stops', async () => {
     const { queue, client, transport, open, left } = await place();
     const worker = await open('pod-a');
     await transport.publish([message(queue, 'a1'), message(queue, 'a2'), message(queue, 'a3')]);
@@ -138,7 +138,7 @@ describe('a worker on RabbitMQ', () => {
     await expect.poll(left).toBe(0);
   });
 
-  test('receives a message again that it requeued, and also a retry with the same id', async () => {
+  test('can receive a message again after it was requeued, and also a retry with the same task id', async () => {
     const { queue, transport, open } = await place();
     const [worker, other] = [await open('pod-e'), await open('pod-f')];
     await transport.publish([message(queue, 'e1')]);
@@ -153,7 +153,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await other.claim(1))).toEqual(['e1']);
   });
 
-  test('does not run a message again whose task has sent its retry, but runs a new call with its id', async () => {
+  test('drops a redelivered message whose task has already sent its retry, but runs a new call with the same id', async () => {
     const { queue, transport, open, left } = await place();
     const [worker, other] = [await open('pod-r'), await open('pod-s')];
     await transport.publish([message(queue, 'r1')]);
@@ -174,7 +174,7 @@ describe('a worker on RabbitMQ', () => {
   test.each([
     ['a member of a chord', { embed: { callbacks: [], errbacks: [], chain: [], chord: '{"task":"body"}' } }],
     ['a task without a result', {}],
-  ])('runs %s once if both RabbitMQ and Redis return it after a death', async (_what, more) => {
+  ])("runs %s only once if both RabbitMQ and Redis requeue it after a worker's death", async (_what, more) => {
     const { queue, client, transport, open, left } = await place();
     const [dead, worker] = [await open('pod-t'), await open('pod-u')];
     const sent = message(queue, `${queue}-member`, more);
@@ -196,7 +196,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await worker.claim(2))).toEqual([`${queue}-after`]);
   });
 
-  test('keeps its message while it cannot send the next step, although RabbitMQ delivers it again', async () => {
+  test("keeps a task from other workers while it cannot send the task's next step, although RabbitMQ redelivers the message", async () => {
     const { queue, transport, open, left } = await place();
     const [worker, other] = [await open('pod-j'), await open('pod-k')];
     await transport.publish([message(queue, 'j1')]);
@@ -208,7 +208,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await other.claim(1)).toEqual([]);
   });
 
-  test('does not record a message again that it has requeued', async () => {
+  test('does not mark a message that it has just requeued as its own again in Redis, so another worker can take the message', async () => {
     const { queue, client, transport, open } = await place();
     const [worker, other] = [await open('pod-l'), await open('pod-m')];
     await transport.publish([message(queue, 'l1')]);
@@ -224,7 +224,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await other.claim(1))).toEqual(['l1']);
   });
 
-  test('loses no message, and runs none twice, if Redis fails after the message was claimed', async () => {
+  test('loses no message, and runs no message twice, if Redis fails just after the message was taken from RabbitMQ', async () => {
     const { queue, client, transport, open } = await place();
     const [worker, other] = [await open('pod-n'), await open('pod-o')];
     const claimInVain = async (): Promise<void> => {
@@ -251,30 +251,33 @@ describe('a worker on RabbitMQ', () => {
   test.each([
     ['with a result', {}],
     ['without a result', { results: [], endsWithoutProof: true }],
-  ])('drops a message whose connection broke as it arrived, if its copy has ended %s', async (_how, end) => {
-    const { queue, transport, open, left } = await place();
-    const [worker, other] = [await open('pod-v'), await open('pod-w')];
-    await transport.publish([message(queue, queue)]);
-    const enter = Reflect.get<InFlightRecorder, 'record'>(InFlightRecorder.prototype, 'record');
-    const late = vi.spyOn(InFlightRecorder.prototype, 'record').mockImplementation(async function (
-      this: InFlightRecorder,
-      all,
-    ) {
-      if (all.length === 0) return [];
-      late.mockRestore();
-      await worker.transport.close();
-      await expect.poll(left).toBe(1);
-      const [copy] = await other.claim(1);
-      await other.settle([ended(copy, end)]);
-      return enter.call(this, all);
-    });
-    expect(await worker.claim(1).finally(() => late.mockRestore())).toEqual([]);
-    // A new call with the same id runs.
-    await transport.publish([message(queue, queue)]);
-    expect(idsOf(await other.claim(1))).toEqual([queue]);
-  });
+  ])(
+    'drops a message that arrived as the connection broke, if another worker has finished the redelivered copy %s',
+    async (_how, end) => {
+      const { queue, transport, open, left } = await place();
+      const [worker, other] = [await open('pod-v'), await open('pod-w')];
+      await transport.publish([message(queue, queue)]);
+      const enter = Reflect.get<InFlightRecorder, 'record'>(InFlightRecorder.prototype, 'record');
+      const late = vi.spyOn(InFlightRecorder.prototype, 'record').mockImplementation(async function (
+        this: InFlightRecorder,
+        all,
+      ) {
+        if (all.length === 0) return [];
+        late.mockRestore();
+        await worker.transport.close();
+        await expect.poll(left).toBe(1);
+        const [copy] = await other.claim(1);
+        await other.settle([ended(copy, end)]);
+        return enter.call(this, all);
+      });
+      expect(await worker.claim(1).finally(() => late.mockRestore())).toEqual([]);
+      // A new call with the same id runs.
+      await transport.publish([message(queue, queue)]);
+      expect(idsOf(await other.claim(1))).toEqual([queue]);
+    },
+  );
 
-  test('drops the copy of a task without a result that ended just before its connection broke', async () => {
+  test('drops the redelivered copy of a task that ended, without storing a result, just before the connection broke', async () => {
     const { queue, client, transport, open } = await place();
     const worker = await open('pod-x');
     const sent = message(queue, 'x1');
@@ -289,7 +292,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await (await open('pod-y')).claim(2))).toEqual(['x2']);
   });
 
-  test('holds or passes on the copy of a message that a Celery worker has, and runs it if that worker dies', async () => {
+  test('does not run the copy of a message that a Celery worker holds, until that Celery worker dies', async () => {
     const { queue, transport, broker, open, left } = await place();
     const launcher = await startLauncher();
     ends.push(() => launcher.stop());
@@ -310,7 +313,7 @@ describe('a worker on RabbitMQ', () => {
     expect(JSON.parse(again[0]!.text)).toMatchObject({ headers: { id: 'z1', [deathsHeader]: [0, 1] } });
   });
 
-  test('runs a requeued task although its copy in another queue of the exchange has succeeded', async () => {
+  test("runs a requeued task although a fanout exchange's copy of the task in another queue has succeeded", async () => {
     const [billing, audit] = [await place(), await place()];
     const declare = { type: 'fanout', durable: true, autoDelete: false, arguments: {} };
     for (const { queue, transport } of [billing, audit])
@@ -338,7 +341,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await transport.waiting([`${queue}-new`])).toEqual(new Map([[`${queue}-new`, 1]]));
   });
 
-  test('records nothing if its pod is cordoned while it claims a message', async () => {
+  test('returns a message to its queue if the pod is told to stop taking tasks just as the message arrives', async () => {
     const { queue, client, transport, open, left } = await place();
     const worker = await open('pod-rest');
     await transport.publish([message(queue, 'rest1')]);

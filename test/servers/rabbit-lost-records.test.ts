@@ -69,7 +69,7 @@ async function open(
   return consumer;
 }
 
-describe('when Redis loses the only copy of a message from RabbitMQ', () => {
+describe('when Redis loses its record of a RabbitMQ message that a worker is running', () => {
   test('the worker records the message again, and another worker gets it if the first then dies', async () => {
     const { worker, delivery, client } = await holderOf('again');
     const { tag } = delivery;
@@ -99,7 +99,7 @@ describe('when Redis loses the only copy of a message from RabbitMQ', () => {
   });
 });
 
-test('a task whose end was lost in a failover runs again after the reconnect, and leaves the in-flight record', async () => {
+test('a task whose completion was lost in a Redis failover runs again after the reconnect, and its in-progress entry is then removed', async () => {
   await redis.client().flushall();
   const { worker, delivery, client } = await holderOf('fail-over');
   const replica = redis.client().multi().flushall();
@@ -126,7 +126,7 @@ function delayed(client: Redis, until: Promise<unknown>): Redis {
   return Object.assign(client, { call: later });
 }
 
-test('a message is not recorded again if its task ends while the worker asks who has it', async () => {
+test('a worker does not mark a RabbitMQ message as in progress again if the task ends while the worker is checking Redis for lost messages', async () => {
   const queue = 'late';
   const ended = Promise.withResolvers<undefined>();
   const transport = openAmqp({ address: rabbit.address, name: 'test' });

@@ -36,7 +36,7 @@ test('the messages of dead Celery workers are republished once, however many pod
   expect(await waiting()).toBe(1);
 });
 
-test('a message that a Celery worker left for requeueing is republished although no pod is gone', async () => {
+test('a message that a Celery worker left in Redis for requeueing is republished to RabbitMQ, even if no pod has gone', async () => {
   const { broker, client, waiting } = await open();
   await client.rpush(keys.toRepublish, message(queue, 'a').text);
   await broker.readDepths({ queues: [queue], podUids: [] });
@@ -44,7 +44,7 @@ test('a message that a Celery worker left for requeueing is republished although
   await expect.poll(() => client.llen(keys.toRepublish)).toBe(0);
 });
 
-test('requeued messages of every priority go where Celery workers get them', async () => {
+test('requeued messages of every priority are moved from Redis lists to RabbitMQ, where Celery workers can get them', async () => {
   const { broker, client, waiting } = await open();
   await client.lpush(keys.list(queue), message(queue, 'a').text);
   await client.lpush(`${keys.list(queue)}\x06\x166`, message(queue, 'b', 6).text);
@@ -52,7 +52,7 @@ test('requeued messages of every priority go where Celery workers get them', asy
   expect(await waiting()).toBe(2);
 });
 
-test('a message that a busy worker has not recorded yet does not count as lost, until much time has passed', async () => {
+test('a message that a worker has taken from RabbitMQ but not yet recorded in Redis counts as lost only after a minute', async () => {
   const { broker, transport } = await open();
   const ids = new Set(['a']);
   await transport.publish([message(queue, 'a')]);
@@ -65,7 +65,7 @@ test('a message that a busy worker has not recorded yet does not count as lost, 
   await feed.close();
 });
 
-test('a message counts as lost only a minute after the last other message has left its queue', async ({
+test('a task message that cannot be found counts as lost only after its RabbitMQ queue has been empty for a minute', async ({
   onTestFinished,
 }) => {
   const { broker, transport } = await open();
@@ -94,7 +94,7 @@ test('a deleted queue is declared again as its TaskQueue specifies', async () =>
   expect(await rabbit.manage('GET', '/queues/VHOST/wished')).toMatchObject({ type: 'quorum' });
 });
 
-test('a waiting message counts as withdrawn once no worker can start it, and one in flight does not', async () => {
+test('cancelling succeeds for a message that waits in RabbitMQ, by marking it so that no worker starts it, but not for one that a worker holds', async () => {
   const { broker, client, transport } = await open();
   await transport.publish([message(queue, 'waits')]);
   await client.hset(keys.unacked, 'tag', `[${message(queue, 'runs').text}, "", "${queue}"]`);

@@ -105,84 +105,87 @@ async function claimAll(worker: RabbitConsumer, count: number): Promise<readonly
 const finish = (worker: RabbitConsumer, taken: readonly Delivery[]): Promise<void> =>
   worker.settle(taken.map(({ tag }) => ({ ...nothing, tag })));
 
-describe.concurrent.each(['classic', 'quorum'] as const)('a keyed %s queue on RabbitMQ', (type) => {
-  test('has its messages parked in order by the operator, and a key with few messages need not wait', async () => {
-    const { queue, send, tendUntil, read, worker } = await lab({}, { type });
-    await send(`${numbered(400)} b1`);
-    await tendUntil({ parked: 401, unsorted: 0 });
-    expect((await read()).waiting.get(queue)).toBe(401);
-    await until(async () => expect((await read()).listeners?.get(queue)).toBe(0));
-    expect(idsOf(await claimAll(await worker(), 401))).toBe(numbered(400).replace('a0', 'a0 b1'));
-  });
-
-  test('has its messages parked by one of its workers while the operator is down', async () => {
-    const { send, worker } = await lab({}, { type });
-    const [one, other] = [await worker('one'), await worker('other')];
-    await Promise.all([one.claim(1), other.claim(1)]);
-    await send(numbered(200));
-    expect(idsOf(await claimAll(one, 200))).toBe(numbered(200));
-  });
-
-  test('drops the copies of messages that are parked, running or ended, but no new call with an old id', async () => {
-    const { send, tendUntil, parkUnacknowledged, worker, client, keys, queue } = await lab({}, { type });
-    await send('a1 a2 a3');
-    // The worker must not get the copies before it has taken the messages.
-    await client.set(`${keys.keyQueues(queue)}parker`, '');
-    await parkUnacknowledged(3);
-    const one = await worker();
-    await finish(one, await claimAll(one, 1));
-    await claimAll(one, 1);
-    await send('a1 z1');
-    await tendUntil({ parked: 3, unsorted: 0 });
-    await until(async () => expect(await client.hexists(`${keys.keyQueues(queue)}texts`, 'z1')).toBe(1));
-    expect(
-      idsOf(await one.claim(9))
-        .split(' ')
-        .sort(),
-    ).toEqual(['a1', 'a3', 'z1']);
-  });
-
-  test('leaves what exceeds the bound in RabbitMQ, where it keeps its order', async () => {
-    const { queue, broker, client, keys, send, read, worker, textOf } = await lab({ parkedBytes: 5_000 }, { type });
-    await send(numbered(40));
-    await until(async () => {
-      await broker.maintainKeyQueues(queue);
-      expect(Number(await client.hget(`${keys.keyQueues(queue)}state`, 'bytes'))).toBeGreaterThanOrEqual(5_000);
+describe.concurrent.each(['classic', 'quorum'] as const)(
+  'a RabbitMQ %s queue with `perKey` settings, which moves its messages into per-key queues in Redis,',
+  (type) => {
+    test('has its messages moved in order by the operator, and a key with few messages does not wait behind a key with many', async () => {
+      const { queue, send, tendUntil, read, worker } = await lab({}, { type });
+      await send(`${numbered(400)} b1`);
+      await tendUntil({ parked: 401, unsorted: 0 });
+      expect((await read()).waiting.get(queue)).toBe(401);
+      await until(async () => expect((await read()).listeners?.get(queue)).toBe(0));
+      expect(idsOf(await claimAll(await worker(), 401))).toBe(numbered(400).replace('a0', 'a0 b1'));
     });
-    expect((await read()).keyQueues?.get(queue)?.parked).toBeLessThan(5_000 / textOf('a0').length + 3);
-    const [one, taken] = [await worker(), [] as Delivery[]];
-    await until(async () => {
-      await broker.maintainKeyQueues(queue);
-      taken.push(...(await one.claim(40)));
-      expect(taken).toHaveLength(40);
-    });
-    expect(idsOf(taken)).toBe(numbered(40));
-  });
 
-  test('gets its messages back in order when the rules are removed, and later those that a worker requeues', async () => {
-    const { queue, broker, transport, send, tendUntil, setRule, read, worker } = await lab({}, { type });
-    await send(`b1 ${numbered(600)}`);
-    await tendUntil({ parked: 601 });
-    const one = await worker();
-    const held = await claimAll(one, 1);
-    await setRule(false);
-    const returnAll = () =>
-      until(async () => {
+    test('has its messages moved by one of its workers while the operator is down', async () => {
+      const { send, worker } = await lab({}, { type });
+      const [one, other] = [await worker('one'), await worker('other')];
+      await Promise.all([one.claim(1), other.claim(1)]);
+      await send(numbered(200));
+      expect(idsOf(await claimAll(one, 200))).toBe(numbered(200));
+    });
+
+    test('drops redelivered copies of messages that are already moved, running or ended, but not a new call with an old id', async () => {
+      const { send, tendUntil, parkUnacknowledged, worker, client, keys, queue } = await lab({}, { type });
+      await send('a1 a2 a3');
+      // The worker must not get the copies before it has taken the messages.
+      await client.set(`${keys.keyQueues(queue)}parker`, '');
+      await parkUnacknowledged(3);
+      const one = await worker();
+      await finish(one, await claimAll(one, 1));
+      await claimAll(one, 1);
+      await send('a1 z1');
+      await tendUntil({ parked: 3, unsorted: 0 });
+      await until(async () => expect(await client.hexists(`${keys.keyQueues(queue)}texts`, 'z1')).toBe(1));
+      expect(
+        idsOf(await one.claim(9))
+          .split(' ')
+          .sort(),
+      ).toEqual(['a1', 'a3', 'z1']);
+    });
+
+    test('leaves messages beyond its byte limit in RabbitMQ, where they keep their order', async () => {
+      const { queue, broker, client, keys, send, read, worker, textOf } = await lab({ parkedBytes: 5_000 }, { type });
+      await send(numbered(40));
+      await until(async () => {
         await broker.maintainKeyQueues(queue);
-        expect((await read()).keyedQueues).toEqual(new Set());
+        expect(Number(await client.hget(`${keys.keyQueues(queue)}state`, 'bytes'))).toBeGreaterThanOrEqual(5_000);
       });
-    await returnAll();
-    await one.requeue(held);
-    expect((await read()).keyedQueues).toEqual(new Set([queue]));
-    await returnAll();
-    const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];
-    await until(async () => expect(got.push(...(await feed.take(601)))).toBe(601));
-    expect(idsOf(got)).toBe(`${numbered(600)} b1`);
-  });
-});
+      expect((await read()).keyQueues?.get(queue)?.parked).toBeLessThan(5_000 / textOf('a0').length + 3);
+      const [one, taken] = [await worker(), [] as Delivery[]];
+      await until(async () => {
+        await broker.maintainKeyQueues(queue);
+        taken.push(...(await one.claim(40)));
+        expect(taken).toHaveLength(40);
+      });
+      expect(idsOf(taken)).toBe(numbered(40));
+    });
 
-describe.concurrent('parking RabbitMQ messages in Redis', () => {
-  test('sends each message only once when two processes return the messages of one queue at the same time', async () => {
+    test('gets its messages back from Redis in order when the settings are removed, including messages that a worker requeues later', async () => {
+      const { queue, broker, transport, send, tendUntil, setRule, read, worker } = await lab({}, { type });
+      await send(`b1 ${numbered(600)}`);
+      await tendUntil({ parked: 601 });
+      const one = await worker();
+      const held = await claimAll(one, 1);
+      await setRule(false);
+      const returnAll = () =>
+        until(async () => {
+          await broker.maintainKeyQueues(queue);
+          expect((await read()).keyedQueues).toEqual(new Set());
+        });
+      await returnAll();
+      await one.requeue(held);
+      expect((await read()).keyedQueues).toEqual(new Set([queue]));
+      await returnAll();
+      const [feed, got] = [transport.feed([queue]), [] as { text: string }[]];
+      await until(async () => expect(got.push(...(await feed.take(601)))).toBe(601));
+      expect(idsOf(got)).toBe(`${numbered(600)} b1`);
+    });
+  },
+);
+
+describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key queues in Redis', () => {
+  test('each message returns to RabbitMQ only once when two processes move the messages back at the same time', async () => {
     const { queue, broker, books, client, prefix, transport, send, tendUntil, setRule, read } = await lab();
     const other = operatorBrokerOnRabbit({ transport: connect(), redisBroker: books, client, prefix, settleMs: 0 });
     ends.push(() => other.close());
@@ -200,17 +203,20 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     ['count if the queue has them', { maxPriority: 5 }, 'a3 a4 a2 a1', false],
     ['count if its TaskQueue has them too', { maxPriority: 5 }, 'a3 a4 a2 a1', true],
     ['do not count otherwise', {}, 'a1 a2 a3 a4', true],
-  ])('has priorities that %s', async (_name, wish, order, isWished) => {
-    const { queue, broker, send, tendUntil, worker } = await lab({}, wish);
-    if (isWished) await broker.prepare({ queue, ...wish });
-    for (const [at, priority] of [0, 2, 5, 9].entries()) {
-      await send(`a${at + 1}`, priority);
-      await tendUntil({ parked: at + 1 });
-    }
-    expect(idsOf(await claimAll(await worker(), 4))).toBe(order);
-  });
+  ])(
+    'message priorities apply only if the queue supports them: priorities %s',
+    async (_name, wish, order, isWished) => {
+      const { queue, broker, send, tendUntil, worker } = await lab({}, wish);
+      if (isWished) await broker.prepare({ queue, ...wish });
+      for (const [at, priority] of [0, 2, 5, 9].entries()) {
+        await send(`a${at + 1}`, priority);
+        await tendUntil({ parked: at + 1 });
+      }
+      expect(idsOf(await claimAll(await worker(), 4))).toBe(order);
+    },
+  );
 
-  test('keeps only one sending of a periodic task, and one copy of a message with a future eta', async () => {
+  test('a periodic task that was sent twice, and a redelivered message with a future eta, are each kept only once', async () => {
     const { queue, broker, publish, textOf, tendUntil, parkUnacknowledged } = await lab();
     await publish([textOf('a1', { eta: '2100-01-01T00:00:00+00:00' })]);
     await parkUnacknowledged(1);
@@ -222,7 +228,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     expect(await broker.contentsOf(queue).waiting.countScheduled()).toBe(1);
   });
 
-  test('drops a copy that comes long after an acknowledgement that RabbitMQ never got', async () => {
+  test('a copy that is redelivered long after a lost acknowledgement is dropped', async () => {
     const line = await openTcpSwitch(rabbit.address.port);
     ends.push(() => Promise.resolve().then(line.close));
     const through = { ...rabbit.address, port: line.port };
@@ -257,7 +263,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     expect(idsOf(await claimAll(one, 1))).toBe('b1');
   });
 
-  test('begins for an idle worker when per-key rules are added', async () => {
+  test('an idle worker starts to obey per-key limits as soon as they are added', async () => {
     const { send, setRule, worker } = await lab({ maxInFlight: 1 });
     await setRule(false);
     const one = await worker();
@@ -269,7 +275,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     expect(idsOf(await claimAll(one, 2))).toMatch(/^a\d b1$/);
   });
 
-  test('keeps the count of worker deaths, which a RabbitMQ redelivery does not carry', async () => {
+  test('a redelivered message keeps its count of worker deaths, which RabbitMQ does not carry', async () => {
     const { client, keys, publish, textOf, tendUntil, worker } = await lab();
     await client.rpush(keys.lost('a1.0'), `{"${deathsHeader}":[0,2]}`);
     await publish([markRequeued(textOf('a1')) ?? '']);
@@ -277,7 +283,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     expect((await claimAll(await worker(), 1))[0]?.text).toContain(`"${deathsHeader}":[0,2]`);
   });
 
-  test('keeps a message in Redis that its task requeues', async () => {
+  test('a message that its task requeues stays in Redis', async () => {
     const { queue, send, tendUntil, worker } = await lab();
     await send('a1');
     await tendUntil({ parked: 1 });
@@ -288,7 +294,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
   });
 
   // No parker runs here, since it would take the message from the list.
-  test('keeps the message of a dead Celery worker in Redis', async () => {
+  test('the message of a dead Celery worker is requeued in Redis', async () => {
     const { queue, broker, client, keys, textOf } = await lab();
     const text = textOf('a1');
     const [name, itsTag] = ['here:space:pool:gone.1', `arp:gone.1:${queue}:0`];
@@ -299,7 +305,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     expect(idsOf((await client.lrange(keys.list(queue), 0, -1)).map((each) => ({ text: each })))).toBe('a1');
   });
 
-  test('lets a running task continue when Redis has lost its record, but not when it was requeued', async () => {
+  test('a running task continues if Redis has lost the record of its message, but not if the message was requeued', async () => {
     const { broker, client, keys, send, tendUntil, worker } = await lab();
     await send('a1');
     await tendUntil({ parked: 1 });
@@ -311,7 +317,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     expect(await one.findLost(tags)).toEqual(tags);
   });
 
-  test('returns merged messages to RabbitMQ as they were sent, however large their outcome', async () => {
+  test('a deduplicated call returns to RabbitMQ as it was sent, however large the result that it was to share', async () => {
     const { queue, broker, transport, send, tendUntil, setRule, worker } = await lab({ unique: { demo: {} } });
     await send('a1 a2');
     await tendUntil({ parked: 2, merged: 1 });
@@ -329,7 +335,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
     expect([idsOf(got), got[0]?.text.includes(mergedHeader)]).toEqual(['a2', false]);
   });
 
-  test("asks for a worker if the operator's account may not read the queue", async () => {
+  test('the operator asks for a worker to move the messages if its own account may not read the queue', async () => {
     const user = `${rabbit.address.vhost}-blind`;
     await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
     ends.push(() => rabbit.manage('DELETE', `/users/${user}`));
@@ -341,7 +347,7 @@ describe.concurrent('parking RabbitMQ messages in Redis', () => {
   });
 });
 
-test('a full Redis without reserve parks nothing, and loses nothing', async () => {
+test('while Redis is completely out of memory, the messages of a `perKey` queue stay in RabbitMQ, and none is lost', async () => {
   const { send, tendUntil, client, transport, queue, worker, broker } = await lab();
   await send('a1');
   await tendUntil({ parked: 1 });
@@ -360,7 +366,7 @@ test('a full Redis without reserve parks nothing, and loses nothing', async () =
   expect(idsOf(await claimAll(await worker(), 3))).toBe('a1 a2 a3');
 });
 
-test('a task that an exchange gives to two keyed queues is parked once in each, also when it is redelivered', async () => {
+test('a task that an exchange routes to two `perKey` queues is stored in Redis once for each queue, even when it is redelivered', async () => {
   const { queue, client, prefix, broker, transport, textOf } = await lab();
   const queues = [queue, `${queue}-audit`];
   const byKey = { key: ['kwargs', 'tenant'], unique: {}, parkedBytes: 1e9 };

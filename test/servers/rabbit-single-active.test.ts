@@ -100,7 +100,7 @@ describe.each([
   { type: 'quorum', byApp: false },
   { type: 'quorum', byApp: true },
 ] as const)('a $type queue with a single active consumer (declared by the app: $byApp)', ({ type, byApp }) => {
-  test('gives its messages in order to one worker, and to the next when that one has gone', async () => {
+  test('gives its messages in order to one worker, and to the next worker when the first has gone', async () => {
     const { worker, send } = await lab(type, byApp);
     const [first, second] = [await worker('first'), await worker('second')];
     await send('a b c d e f');
@@ -114,7 +114,7 @@ describe.each([
     expect(idsOf(await take(second, 2))).toBe('e f');
   });
 
-  test('has its messages parked by the operator, and only one worker gets them', async () => {
+  test('works with `perKey` settings: the operator moves its messages to Redis, and the active worker gets them in order', async () => {
     const { worker, send, setRules, broker, queue } = await lab(type, byApp);
     await setRules();
     await send('a b c d e f');
@@ -129,7 +129,7 @@ describe.each([
     if (!byApp) expect(await second.claim(4)).toEqual([]);
   });
 
-  test('has its messages parked by a worker while no operator runs', async () => {
+  test('works with `perKey` settings while no operator runs: a worker moves its messages to Redis and gets them in order', async () => {
     const { worker, send, setRules } = await lab(type, byApp);
     await setRules();
     await send('a b c');
@@ -137,7 +137,7 @@ describe.each([
   });
 });
 
-test('a worker gets nothing from a classic queue while a consumer of the app is active', async () => {
+test("a worker gets nothing from a single-active-consumer classic queue while one of the app's own consumers is active", async () => {
   const { worker, send, queue } = await lab('classic');
   const [ofApp, end] = [connect().tap(queue), new AbortController()];
   ofApp.listen(end.signal, 1, () => undefined);
@@ -154,7 +154,7 @@ test('a worker gets nothing from a classic queue while a consumer of the app is 
   ).toEqual(['a', 'b']);
 });
 
-test("a single-active-consumer lock that is not renewed lasts as long as its worker's lease", async () => {
+test('a worker that stops renewing its single-active-consumer lock keeps the lock until its liveness key in Redis is gone', async () => {
   const { worker, send, queue, client, keys } = await lab('classic');
   await client.set(keys.activeWorker(queue), 'blocked.1', 'EX', 600);
   await client.hset(keys.lease('blocked.1'), 'pod', 'blocked');
@@ -231,7 +231,7 @@ test.each(['classic', 'quorum'] as const)(
   },
 );
 
-test('a queue counts as single-active while RabbitMQ confirms that or does not answer, and is probed twice a minute', async () => {
+test('a queue is probed twice a minute for single-active-consumer mode, and keeps that mode while RabbitMQ confirms it or does not answer', async () => {
   const refusesGet = vi.fn<() => Promise<boolean>>();
   refusesGet.mockResolvedValueOnce(true).mockRejectedValueOnce(new Error('away')).mockResolvedValue(false);
   const queues = new SingleActiveQueues(refusesGet);

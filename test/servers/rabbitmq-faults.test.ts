@@ -14,7 +14,7 @@ const types = ['classic', 'quorum'] as const;
 
 /** What happens to a whole server needs one for this file alone. */
 describe.each(isFullRun ? rabbitReleases : ['4.2' as const])(
-  'the transport on a RabbitMQ %s with faults',
+  'the AMQP transport on RabbitMQ %s, under faults,',
   (release) => {
     let server: RunningRabbit;
     let address: AmqpAddress;
@@ -38,7 +38,7 @@ describe.each(isFullRun ? rabbitReleases : ['4.2' as const])(
     });
 
     test.each(types)(
-      'gets a message again that was held beyond the consumer timeout, and the worker continues (%s)',
+      'keeps working after a message was held beyond the consumer timeout, and that message is redelivered (%s queue)',
       async (type) => {
         await transport.publish([message(type, 'a')]);
         const feed = transport.feed([type]);
@@ -91,7 +91,7 @@ describe.each(isFullRun ? rabbitReleases : ['4.2' as const])(
       await transport.waiting(['classic']);
     });
 
-    test('reports the start and the end of an alarm to a client that publishes nothing', async () => {
+    test('reports the start and the end of a memory alarm even to a client that publishes nothing', async () => {
       const idle = openAmqp({ address, name: 'idle' });
       const events = new RabbitEvents(idle);
       await expect.poll(() => idle.isConnected).toBe(true);
@@ -120,23 +120,27 @@ describe.each(isFullRun ? rabbitReleases : ['4.2' as const])(
     });
 
     // A busy machine needs minutes to start a server.
-    test('continues with all its messages when the server is back', { timeout: 600_000 }, async () => {
-      await transport.publish(types.map((type) => message(type, 'kept')));
-      const feed = transport.feed(types);
-      await server.kill();
-      await expect(transport.publish([message('classic', 'x')])).rejects.toThrow(/refuses connections/);
-      expect(await probeAmqp({ address, name: 'test' })).toMatchObject({ reason: 'Unreachable' });
-      await server.restart();
-      expect(await probeAmqp({ address, name: 'test' })).toBeUndefined();
-      const queues: string[] = [];
-      await expect
-        .poll(async () => {
-          const taken = await feed.take(9).catch(() => []);
-          queues.push(...taken.filter(({ text }) => messageId(text) === 'kept').map(({ queue }) => queue));
-          return queues.toSorted();
-        })
-        .toEqual(types);
-      await feed.close();
-    });
+    test(
+      'reconnects and receives all earlier messages after the server is killed and restarted',
+      { timeout: 600_000 },
+      async () => {
+        await transport.publish(types.map((type) => message(type, 'kept')));
+        const feed = transport.feed(types);
+        await server.kill();
+        await expect(transport.publish([message('classic', 'x')])).rejects.toThrow(/refuses connections/);
+        expect(await probeAmqp({ address, name: 'test' })).toMatchObject({ reason: 'Unreachable' });
+        await server.restart();
+        expect(await probeAmqp({ address, name: 'test' })).toBeUndefined();
+        const queues: string[] = [];
+        await expect
+          .poll(async () => {
+            const taken = await feed.take(9).catch(() => []);
+            queues.push(...taken.filter(({ text }) => messageId(text) === 'kept').map(({ queue }) => queue));
+            return queues.toSorted();
+          })
+          .toEqual(types);
+        await feed.close();
+      },
+    );
   },
 );

@@ -74,7 +74,7 @@ test('a task whose next step does not fit into a full queue waits without blocki
   expect(await redis.client().exists('celery-task-meta-a')).toBe(1);
 }, 30_000);
 
-test('workers of a full queue do not wait for space that only they can free', async () => {
+test('a worker that sends a message to its own full RabbitMQ queue does not deadlock waiting for space', async () => {
   await declare('own', full);
   const { transport, worker } = await openWorker('own');
   await transport.publish([message('own', 'd')]);
@@ -110,7 +110,7 @@ test('a worker declares a deleted queue again as its TaskQueue specifies, withou
   expect(await typeOf('plain')).toEqual([expect.toBeOneOf(['classic', undefined]), undefined]);
 });
 
-test('a next step is sent once, without waiting for an earlier settlement; a retry waits for its state', async () => {
+test("while Redis is paused, a worker still publishes a task's next step, once, but holds back a retry until its state is stored", async () => {
   for (const queue of ['steps', 'after', 'retries']) await declare(queue);
   const { transport, worker } = await openWorker('steps');
   await transport.publish(['g', 'h', 'i'].map((id) => message('steps', id)));
@@ -131,7 +131,7 @@ test('a next step is sent once, without waiting for an earlier settlement; a ret
   expect(await waiting()).toEqual({ after: 2, retries: 1 });
 });
 
-test('a settlement waits for a message that was sent ahead, and sends it again only if it was refused', async () => {
+test("a worker that completes a task waits for the next step's message that it published early, and resends it only if RabbitMQ rejected it", async () => {
   await declare('tight', full);
   await declare('wide');
   const { transport, worker } = await openWorker('ahead');

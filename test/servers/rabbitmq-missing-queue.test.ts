@@ -39,7 +39,7 @@ test('a missing queue gets its bindings back when it is declared again, includin
   expect(await sourcesOf('images')).toEqual([...delayed, 'work image.*']);
 });
 
-test('a missing queue is bound to an existing exchange as it is, and a refused binding does not stop the others', async () => {
+test('binding a RabbitMQ queue uses an existing exchange unchanged, and one rejected binding does not stop the others', async () => {
   await rabbit.manage('PUT', '/exchanges/VHOST/older', { type: 'direct', durable: false });
   const bindings = [
     { exchange: 'undeclared', key: 'a' },

@@ -19,7 +19,7 @@ const types = ['classic', 'quorum'] as const;
 const never = new AbortController().signal;
 const idsOf = (deliveries: readonly AmqpDelivery[]) => deliveries.map(({ text }) => messageId(text));
 
-describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
+describe.each(rabbitReleases)('the AMQP transport on RabbitMQ %s', (release) => {
   const rabbit = rabbitFixture(release);
   const ends: (() => unknown)[] = [];
   afterAll(() => Promise.all(ends.map((end) => end())));
@@ -162,7 +162,7 @@ describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
     expect(await transport.waiting([queue, 'missing'])).toEqual(new Map([[queue, 2]]));
   });
 
-  test('does not wait between an acknowledgement and the next request', async () => {
+  test('adds no TCP delay between an acknowledgement and the next request', async () => {
     const queue = await queueWith(Array.from({ length: 20 }, (_each, index) => `${index}`));
     const feed = open().feed([queue]);
     const times: number[] = [];
@@ -177,7 +177,7 @@ describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
     await feed.close();
   });
 
-  test('serves its queues round-robin, and requeues the messages that woke a worker beyond its free slots', async () => {
+  test('serves its queues round-robin, and requeues the messages that an idle worker received beyond its capacity', async () => {
     const queues = [await queueWith([]), await queueWith([])];
     const feed = open().feed(queues);
     const waiting = feed.awaitWork(never);
@@ -193,7 +193,7 @@ describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
     await feed.close();
   });
 
-  test('delivers messages one by one to a worker with free slots, and no more of a burst than fit', async () => {
+  test('delivers messages to an idle worker as they arrive, and no more of a burst than the worker has capacity for', async () => {
     const queue = await queueWith([]);
     const [feed, sender, { signal }] = [open().feed([queue]), open(), new AbortController()];
     const next = async (most: number, ids: readonly string[]) => {
@@ -232,7 +232,7 @@ describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
     await feed.close();
   });
 
-  test('keeps a message for an idle worker that has taken nothing for long', async () => {
+  test('holds a new message for a worker that has been idle for a while, without requeueing the message', async () => {
     vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
     onTestFinished(() => void vi.useRealTimers());
     const queue = await queueWith(['a']);
@@ -266,7 +266,7 @@ describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
     expect(await countOf(other)).toBe(0);
   });
 
-  test('reopens a channel each time that it breaks', async () => {
+  test('reopens a channel each time the connection breaks', async () => {
     const { transport, cut } = await openCuttable();
     const queue = await queueWith(['a']);
     let heard = Promise.withResolvers<string>();
@@ -296,7 +296,7 @@ describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
     expect(new Set(seen.map(({ text }) => text)).size).toBe(1);
   });
 
-  test('declares a classic queue that matches a declaration without a type, and names an argument that differs', async () => {
+  test('treats an existing classic queue as matching a TaskQueue without a type, and names any queue argument that differs', async () => {
     const wish = { arguments: { 'x-dead-letter-exchange': 'failed' } };
     const queue = await queueWith([], { type: 'classic', ...wish });
     expect(await rabbit.manage('GET', `/queues/VHOST/${queue}`)).toMatchObject({
@@ -345,7 +345,7 @@ describe.each(rabbitReleases)('the transport on RabbitMQ %s', (release) => {
       true,
       /^the host name 127.0.0.1 resolves to 127.0.0.1, which the operator is not allowed to connect to/,
     ],
-  ])('explains a connection failure that is due to a wrong %s', async (field, value, said) => {
+  ])('explains why a connection fails, when the cause is the setting `%s`', async (field, value, said) => {
     const errors: string[] = [];
     const address = { ...rabbit.address, username: 'guest', password: 'guest', [field]: value };
     const transport = open({ address, onError: (error) => errors.push(error) });

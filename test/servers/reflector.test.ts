@@ -79,7 +79,7 @@ function lists(): number {
 }
 
 /** What only a network does; the rest is in the suite that a simulated API server passes, too. */
-describe('a reflector', () => {
+describe("the operator's Kubernetes watch cache (reflector)", () => {
   test.each([
     { why: 'as an answer', answer: statusAnswer(410, 'Expired') },
     {
@@ -87,7 +87,7 @@ describe('a reflector', () => {
       answer: { status: 200, body: '{"type":"ERROR","object":{"kind":"Status","code":410,"reason":"Expired"}}\n' },
     },
     { why: 'or a line cannot be read', answer: { status: 200, body: '{"type":"ADDED","object":{"metadata":{"na\n' } },
-  ])('lists again when its resourceVersion has expired, reported $why', async ({ answer }) => {
+  ])('lists all objects again when its resourceVersion is reported as expired $why', async ({ answer }) => {
     api.clearRequests();
     let isFirst = true;
     api.fail((url) => {

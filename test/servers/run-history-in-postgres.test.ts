@@ -50,7 +50,7 @@ describe('the run history in PostgreSQL', () => {
     expect([first, next].map((page) => page.map(({ uid }) => uid))).toEqual([['2'], ['0']]);
   });
 
-  test('finds the runs of a schedule, also those that have it only as a label', async () => {
+  test('finds the runs of a CronWorkflow, including runs that name it only in a label', async () => {
     const labels = { 'arpeggio.dev/cron-workflow': 'hourly' };
     const fields = [
       { labels },
@@ -69,7 +69,7 @@ describe('the run history in PostgreSQL', () => {
     expect(page.map(({ uid }) => uid)).toEqual(['2', '1', '0']);
   });
 
-  test('adds an index that a table of 0.8.0 lacks, and rebuilds one whose build was interrupted', async () => {
+  test('adds an index that a table from version 0.8.0 lacks, and rebuilds an index whose build was interrupted', async () => {
     await postgres.prepare();
     const client = new Client(server.url);
     await client.connect();
@@ -90,7 +90,7 @@ describe('the run history in PostgreSQL', () => {
     expect([await postgres.dropBefore(day, 2), await postgres.dropBefore(day, 2)]).toEqual([1, 0]);
   });
 
-  test('reports which runs PostgreSQL does not have, including one that ended again while it was copied', async () => {
+  test('reports which runs are not copied from Redis yet, including a run that ended a second time during the copy', async () => {
     const copied = place('copied');
     await addToPlace(copied, { uid: 'a', endedAtMs: 40 * day }, { archive: 'Up' });
     const { names } = await readCopyBacklog(copied);

@@ -5,4 +5,5 @@ import { redisFixture } from '../support/redis/fixture.ts';
 
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 
-describe('the schedule with RabbitMQ', () => scheduleSuite('RabbitMQ', redis, () => rabbit.url));
+describe('delayed messages (countdown or eta) with RabbitMQ as the broker', () =>
+  scheduleSuite('RabbitMQ', redis, () => rabbit.url));

@@ -76,16 +76,19 @@ async function hiding(fields: RegExp, port: number): Promise<string> {
 /** They name their mode differently. */
 const servers = ['Redis 6.2', 'Valkey 9.1'] as const;
 
-describe('a connection to an unusual server', () => {
+describe("the operator's check of a Redis connection", () => {
   // Database 0 is asked for nothing, any other with a command that these servers do not know.
-  test.each(servers)('explains how to configure a Sentinel of %s that is named as a plain server', async (server) => {
-    const watched = await serve(server, '');
-    const port = await serve(server, `sentinel monitor mymaster 127.0.0.1 ${watched} 1`, '--sentinel');
-    for (const db of [0, 1])
-      expect(await toldOf(`redis://127.0.0.1:${port}/${db}`)).toBe(
-        `UnsupportedServer broker: the Redis at 127.0.0.1:${port} is a Sentinel, not a data server: write sentinel:// instead of redis://, and add the key masterName with mymaster`,
-      );
-  });
+  test.each(servers)(
+    'explains the right configuration if a %s Sentinel is given as a plain redis:// URL',
+    async (server) => {
+      const watched = await serve(server, '');
+      const port = await serve(server, `sentinel monitor mymaster 127.0.0.1 ${watched} 1`, '--sentinel');
+      for (const db of [0, 1])
+        expect(await toldOf(`redis://127.0.0.1:${port}/${db}`)).toBe(
+          `UnsupportedServer broker: the Redis at 127.0.0.1:${port} is a Sentinel, not a data server: write sentinel:// instead of redis://, and add the key masterName with mymaster`,
+        );
+    },
+  );
 
   test.each(servers)('refuses %s in cluster mode, and advises another server', async (server) => {
     const port = await serve(server, 'cluster-enabled yes');
@@ -93,7 +96,7 @@ describe('a connection to an unusual server', () => {
       expect(await toldOf(`redis://127.0.0.1:${port}/${db}`)).toContain('use a server without cluster mode');
   });
 
-  test('refuses shards behind one address, although they do not identify themselves', async () => {
+  test('refuses a sharded Redis even if its INFO reply hides the cluster mode', async () => {
     const port = await serve('Valkey 9.1', 'cluster-enabled yes');
     const node = new Redis(port, '127.0.0.1');
     closing.push(() => node.disconnect());
@@ -104,7 +107,7 @@ describe('a connection to an unusual server', () => {
     );
   });
 
-  test('distinguishes servers that have no run_id', async () => {
+  test('tells two servers apart even if they report no `run_id`', async () => {
     const start = async (): Promise<string> => hiding(/run_id/g, await serve('Valkey 9.1', ''));
     const [one, other] = [await start(), await start()];
     const isOneServer = async (broker: string, results: string): Promise<boolean | undefined> => {
@@ -147,7 +150,7 @@ describe('a connection to an unusual server', () => {
       },
       says: /^UnsupportedServer .* --default_lua_flags=allow-undeclared-keys, or use Redis or Valkey$/,
     },
-  ])('explains what to change for $what', async ({ answer, says }) => {
+  ])('explains what to change when the address leads to something unsupported: $what', async ({ answer, says }) => {
     expect(await toldOf(`redis://127.0.0.1:${await front(answer)}/0`)).toMatch(says);
   });
 });

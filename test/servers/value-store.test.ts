@@ -40,7 +40,7 @@ const stores: readonly (readonly [string, () => ValueStore])[] = [
   ['on a volume', () => new VolumeValueStore({ address: volume, mountPath })],
 ];
 
-describe.each(stores)('a store for large values %s', (_kind, open) => {
+describe.each(stores)('a store for large task arguments and results (%s)', (_kind, open) => {
   test('returns a stored value byte for byte, and nothing for a missing one', async () => {
     const store = open();
     const content = Buffer.from(`{"größe": "${'x'.repeat(6 * 1024 ** 2)}"}`);
@@ -66,7 +66,7 @@ describe.each(stores)('a store for large values %s', (_kind, open) => {
   });
 });
 
-test('a value store uses the new credentials after its account is changed', async () => {
+test('the S3 store for large task results uses the new credentials after its account is changed', async () => {
   let account = { accessKey: 'nobody', secretKey: 'wrong' };
   const store = new S3ValueStore({ address: addressOf(account), accountNow: () => account });
   const content = Buffer.from('1');
@@ -75,13 +75,13 @@ test('a value store uses the new credentials after its account is changed', asyn
   await store.put(placeOf('run-5', content), content);
 });
 
-test('no value is stored for a run whose name is a path', async () => {
+test('the stores for large task results reject a run id that is a path, such as `../other`', async () => {
   const [, ...others] = stores.map(([, open]) => open());
   for (const store of others)
     await expect(store.put({ run: '../other', digest: 'a' }, Buffer.from('1'))).rejects.toThrow(/has no valid run id/);
 });
 
-test('a value on a volume gets its file name only when it is complete, and every user can delete it', async () => {
+test('a large task result that is stored on a volume gets its file name only when complete, and every user can delete it', async () => {
   const store = new VolumeValueStore({ address: volume, mountPath });
   const content = Buffer.from('"a"');
   await Promise.all([1, 2, 3].map(() => store.put(placeOf('run-4', content), content)));
@@ -90,14 +90,14 @@ test('a value on a volume gets its file name only when it is complete, and every
   expect(statSync(folder).mode & 0o777).toBe(0o777);
 });
 
-test('a volume that is not mounted is not written to, and is not mistaken for one that lacks the value', async () => {
+test('a volume for large task results that is not mounted gives an error, instead of being written to or reporting a missing value', async () => {
   const store = new VolumeValueStore({ address: volume, mountPath: join(mountPath, 'nowhere') });
   const place = placeOf('run', Buffer.from('1'));
   for (const call of [() => store.put(place, Buffer.from('1')), () => store.get(place), () => store.removeRun('run')])
     await expect(call()).rejects.toThrow(/PersistentVolumeClaim values is not mounted: .*nowhere/);
 });
 
-test('a refusal by the store names the wrong key of the connection, and reveals no secret', async () => {
+test('an error from the S3 store names the connection setting to fix, and reveals no secret', async () => {
   const place = placeOf('run', Buffer.from('1'));
   const cases: readonly (readonly [Partial<ObjectStoreAddress>, RegExp])[] = [
     [{ bucket: 'no-such-bucket' }, /NoSuchBucket: create the bucket/],
@@ -114,7 +114,7 @@ test('a refusal by the store names the wrong key of the connection, and reveals 
   }
 });
 
-test('the operator connects to no special-purpose address that its administrator did not allow', async () => {
+test('the operator refuses an S3 address such as loopback unless `connections.allowedHosts` allows it', async () => {
   const guarded = new S3ValueStore({ address: addressOf({ isGuarded: true }) });
   await expect(guarded.removeRun('run')).rejects.toThrow(/connections\.allowedHosts/);
 });

@@ -5,7 +5,7 @@ import { immutableChain } from '../../tools/simulation/bugs/recovery-bugs.ts';
 import { addToTally, emptyTally } from '../../tools/simulation/runner/tally.ts';
 import { runSeed } from '../../tools/simulation/runner/run-seed.ts';
 
-test('a run that Redis and the operator have both lost ends as DataLost if its checkpoint was too large', async () => {
+test('in simulation, a run that Redis and the operator have both lost ends as DataLost if its state was too large to copy into the Workflow status', async () => {
   const strengths = new Map<FaultKind, number>([
     ['RedisWiped', 4],
     ['OperatorCrash', 3],
@@ -23,7 +23,7 @@ test('a run that Redis and the operator have both lost ends as DataLost if its c
   expect(uses['NoCheckpointLeft']).toBeGreaterThan(0);
 });
 
-test('a task whose result keeps vanishing fails, and the checker names the allowance for that', async () => {
+test('in simulation, a task whose result keeps vanishing fails, and the invariant checker records this as the permitted exception LostAttempt', async () => {
   const strengths = new Map<FaultKind, number>([
     ['ResultVanishes', 1],
     ['HintLost', 1],

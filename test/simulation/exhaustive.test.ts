@@ -61,8 +61,8 @@ const cases = scenarios.flatMap((scenario) => places.map((place) => ({ ...scenar
 /** In random worlds a crash comes with other faults. By itself it gives no reason for these. */
 const needsMoreThanCrash = ['WithdrawnTooLate', 'WritesAfterFault', 'UnevenAfterFault'] as const;
 
-describe('every invariant holds at every crash point', () => {
-  test.each(cases)('$name (outbox: $isElsewhere)', async ({ canvas, isElsewhere }) => {
+describe('in simulation, every invariant holds whichever call the operator crashes at', () => {
+  test.each(cases)('$name (broker on a separate server: $isElsewhere)', async ({ canvas, isElsewhere }) => {
     const options = smallWorld(canvas, { isElsewhere });
     const effects = await countOperatorCalls(1, options);
     expect(effects).toBeGreaterThan(10);
@@ -79,11 +79,14 @@ describe('every invariant holds at every crash point', () => {
   });
 });
 
-describe.runIf(isFullRun)('every invariant holds in every interleaving with at most two preemptions', () => {
-  // The cluster suite shares the cores. A world that hangs fails long before this timeout (`world-threads.ts`).
-  test.each(scenarios)('$name', { timeout: 900_000 }, async ({ canvas }) => {
-    const { orders, violations } = await tryAllInterleavings(canvas);
-    expect(violations).toEqual([]);
-    expect(orders).toBeGreaterThan(100);
-  });
-});
+describe.runIf(isFullRun)(
+  'in simulation, every invariant holds in every interleaving with at most two preemptions',
+  () => {
+    // The cluster suite shares the cores. A world that hangs fails long before this timeout (`world-threads.ts`).
+    test.each(scenarios)('for the workflow: $name', { timeout: 900_000 }, async ({ canvas }) => {
+      const { orders, violations } = await tryAllInterleavings(canvas);
+      expect(violations).toEqual([]);
+      expect(orders).toBeGreaterThan(100);
+    });
+  },
+);

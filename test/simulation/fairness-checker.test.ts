@@ -33,12 +33,12 @@ test.each([
   { why: 'reach workers', failure: 'ValueError', afterMs: 1 },
   { why: 'hold places in the queue until they expire', failure: 'Expired', afterMs: 100 },
 ])(
-  'the fairness checker objects when a run whose tasks $why gets far ahead of a waiting run',
+  "the simulation's fairness checker reports a violation when a run whose tasks $why gets far ahead of a waiting run",
   ({ failure, afterMs }) => {
     expect(() => sendHundred(failure, afterMs)).toThrow('sending is 73 messages ahead of waiting');
   },
 );
 
-test('messages that expire as soon as they are sent take no turn from another run', () => {
+test("the simulation's fairness checker does not count messages that expire as soon as they are sent against their run", () => {
   expect(() => sendHundred('Expired', 1)).not.toThrow();
 });

@@ -7,8 +7,8 @@ const count = 24;
 const ofFullRun = new Set(['wrongOperatorClocks', 'wrongApiClock', 'jumpingRedis']);
 const tested = Object.entries(families).filter(([name]) => isFullRun || !ofFullRun.has(name));
 
-describe.each(tested)('the simulated worlds of the family %s', (family, { promise, bug }) => {
-  test(`keep every invariant, and a third of them check ${promise} without an allowance`, async () => {
+describe.each(tested)('the simulated clusters of the scenario type %s', (family, { promise, bug }) => {
+  test(`keep every invariant, and at least a third of them check invariant ${promise} with no exception applied`, async () => {
     const { seeds, failures, checked, faults } = await runSeeds({ from: 1, count, family });
     expect(failures.map(({ seed, violation }) => `--family ${family} --seed ${seed}: ${violation}`)).toEqual([]);
     expect(seeds).toBe(count);
@@ -16,7 +16,7 @@ describe.each(tested)('the simulated worlds of the family %s', (family, { promis
     expect(faults).not.toEqual({});
   });
 
-  test(`violate ${promise} with the planted bug ${bug}`, async () => {
+  test(`violate invariant ${promise} when the bug ${bug} is injected on purpose`, async () => {
     const { failures } = await runSeeds({ from: 1, count, family, bug, endsAtFailure: true, threads: 1 });
     expect(failures[0]?.violation).toMatch(`${promise}: `);
   });

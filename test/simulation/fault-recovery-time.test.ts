@@ -19,12 +19,15 @@ function after(struck: readonly Fault[], nowSeconds: number): Aftermath {
 test.for([
   ['RedisOutage', 45],
   ['ApiOutage', 90],
-] as const)('the checker tolerates delays after a %s from 10 s to 30 s until %i s', ([kind, lastSeconds]) => {
-  const lasts = (seconds: number): boolean => after([[kind, 10, 20]], seconds).isActive(operatorAffectingFaults);
-  expect([9, 10, lastSeconds, lastSeconds + 0.001].map(lasts)).toEqual([false, true, true, false]);
-});
+] as const)(
+  "the simulation's invariant checker allows time to recover from an outage: after a %s from 10 s to 30 s, until %i s",
+  ([kind, lastSeconds]) => {
+    const lasts = (seconds: number): boolean => after([[kind, 10, 20]], seconds).isActive(operatorAffectingFaults);
+    expect([9, 10, lastSeconds, lastSeconds + 0.001].map(lasts)).toEqual([false, true, true, false]);
+  },
+);
 
-test('the checker tolerates no delay for the failure of a worker', () => {
+test("the simulation's invariant checker does not excuse operator delays because a worker is slow", () => {
   expect(after([['WorkerSlow', 10, 20]], 15).isActive(operatorAffectingFaults)).toBe(false);
 });
 
@@ -34,7 +37,7 @@ const twoAndOne: readonly Fault[] = [
   ['Slow', 100, 0],
 ];
 
-test('a fault within a recovery period extends that period, and a later fault does not', () => {
+test('in simulation, a fault during the recovery from an earlier fault extends the recovery period, and a later fault does not', () => {
   expect([5_000, 12_000].map((fromMs) => after(twoAndOne, 200).overAtMs(anyFault, fromMs))).toEqual([5_000, 40_000]);
 });
 
@@ -43,7 +46,7 @@ test.for([
   [43, 41],
   [110, 98],
 ] as const)(
-  'at %i s, the checker expects notifications that take 2 s to have arrived if they were sent before %i s',
+  "the simulation's checker allows for faults that delay notifications: at %i s, only those sent before %i s must have arrived",
   ([nowSeconds, seconds]) => {
     const struck = twoAndOne.filter(([, fromSeconds]) => fromSeconds <= nowSeconds);
     expect(after(struck, nowSeconds).deliveredUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);

@@ -6,11 +6,11 @@ import { findUndercheckedInvariants } from '../../tools/simulation/runner/strict
 
 const why = (): string => 'it is late';
 
-test('a broken invariant is a violation unless an allowance applies', () => {
+test('the simulation reports a broken invariant as a violation unless a documented exception applies', () => {
   expect(() => new Findings().assert('P32', false, why, { QueueFull: false })).toThrow('P32: it is late');
 });
 
-test('an allowance is counted only when it is needed, and an invariant under an allowance does not count as checked', () => {
+test('the simulation counts a documented exception only when it excuses a broken invariant, and an excusable invariant does not count as checked', () => {
   const findings = new Findings();
   findings.assert('P32', true, why, { QueueFull: true });
   findings.assert('P32', false, why, { Suspended: false, MaxParallel: true, QueueFull: true });
@@ -20,18 +20,21 @@ test('an allowance is counted only when it is needed, and an invariant under an 
   expect([...findings.checked]).toEqual(['P32']);
 });
 
-test('no allowance excuses a checker that throws an error', () => {
+test("an error thrown by the simulation's own checking code is never excused by a documented exception to an invariant", () => {
   const judge = (): void => {
     throw new TypeError('no such step');
   };
   expect(() => new Findings().assertWith('P4', judge, { EarlierValues: true })).toThrow(TypeError);
 });
 
-test.each(invariantNames)('%s is reported when it is checked in fewer worlds than its recorded share', (promise) => {
-  const seeds = 10_000;
-  const checked = Object.fromEntries(invariantNames.map((each) => [each, seeds]));
-  checked[promise] = Math.floor((seeds * minCheckedPercent[promise]) / 200);
-  expect(findUndercheckedInvariants({ ...emptyTally(), seeds, checked })).toEqual([
-    expect.stringMatching(`^${promise} `),
-  ]);
-});
+test.each(invariantNames)(
+  "the simulation's coverage report flags invariant %s when too small a share of the seeds checks it",
+  (promise) => {
+    const seeds = 10_000;
+    const checked = Object.fromEntries(invariantNames.map((each) => [each, seeds]));
+    checked[promise] = Math.floor((seeds * minCheckedPercent[promise]) / 200);
+    expect(findUndercheckedInvariants({ ...emptyTally(), seeds, checked })).toEqual([
+      expect.stringMatching(`^${promise} `),
+    ]);
+  },
+);

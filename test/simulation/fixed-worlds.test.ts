@@ -15,7 +15,7 @@ const worlds = [
 ] as const;
 
 test.for(worlds)(
-  'the allowance %s, which no fixed world uses, is needed in some other world',
+  'the documented invariant exception %s, which the standard simulation seeds never use, is needed in some other simulated cluster',
   async ([allowance, options]) => {
     let isUsed = false;
     for (let seed = 1; seed <= 60 && !isUsed; seed += 1) {
@@ -27,7 +27,7 @@ test.for(worlds)(
   },
 );
 
-test('idleTimeout runs from a task that came and went while the pool waited for a write of its status', async () => {
+test("in simulation, a pool's `idleTimeout` restarts after a task that came and went while a write of the pool's status was pending", async () => {
   const { violation, struck } = await runSeed(282, {
     pools: true,
     swarm: (drawn) => ({ ...drawn, size: { ...drawn.size, timers: 0.7 } }),

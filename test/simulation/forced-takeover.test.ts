@@ -37,36 +37,39 @@ const rows: readonly (readonly [name: string, setting: TakeoverSetting, ...fault
   ['a chain whose task asks for a retry', { shape: 'retry', sender: 'SendTask', hasClientTaskIds: true }, 'None'],
 ];
 
-describe('a worker-driven run keeps every invariant', () => {
-  test.for(rows)('at whichever point the engine takes it over: %s', async ([, setting, ...faults]) => {
-    const { points, ...unforced } = await runTakeover(setting);
-    expect(unforced).toMatchObject({ violation: undefined, wasTakenOver: setting.fails === true, struck: [] });
-    const state = setting.fails ? 'Failed' : 'Succeeded';
-    expect(points.length).toBeGreaterThan(6);
-    const broken: string[] = [];
-    for (const fault of faults) {
-      const courses = [];
-      for (const at of points.keys()) courses.push(await runTakeover(setting, { fault, at }));
-      broken.push(
-        ...courses.flatMap(({ violation }, at) => (violation ? `${fault} at ${points[at]}: ${violation}` : [])),
-      );
-      expect(new Set(courses.map((each) => each.state)), fault).toEqual(new Set([state]));
-      const forced = courses.filter(
-        ({ wasTakenOver, struck }) => wasTakenOver && struck.length === Number(fault !== 'None'),
-      );
-      // At the first point no message can come twice, and at the last ones the audit may finish the run first.
-      expect(forced.length, fault).toBeGreaterThanOrEqual(points.length - 3);
-    }
-    expect(broken).toEqual([]);
-  });
+describe('in simulation, a small canvas whose workers send each next step themselves', () => {
+  test.for(rows)(
+    'keeps every invariant at whichever point the operator takes over sending the steps: %s',
+    async ([, setting, ...faults]) => {
+      const { points, ...unforced } = await runTakeover(setting);
+      expect(unforced).toMatchObject({ violation: undefined, wasTakenOver: setting.fails === true, struck: [] });
+      const state = setting.fails ? 'Failed' : 'Succeeded';
+      expect(points.length).toBeGreaterThan(6);
+      const broken: string[] = [];
+      for (const fault of faults) {
+        const courses = [];
+        for (const at of points.keys()) courses.push(await runTakeover(setting, { fault, at }));
+        broken.push(
+          ...courses.flatMap(({ violation }, at) => (violation ? `${fault} at ${points[at]}: ${violation}` : [])),
+        );
+        expect(new Set(courses.map((each) => each.state)), fault).toEqual(new Set([state]));
+        const forced = courses.filter(
+          ({ wasTakenOver, struck }) => wasTakenOver && struck.length === Number(fault !== 'None'),
+        );
+        // At the first point no message can come twice, and at the last ones the audit may finish the run first.
+        expect(forced.length, fault).toBeGreaterThanOrEqual(points.length - 3);
+      }
+      expect(broken).toEqual([]);
+    },
+  );
 
-  test('and leaves one result for each task, and that of the canvas', async () => {
+  test('leaves one result for each task, and one for the whole canvas', async () => {
     expect(await runTakeover({ shape: 'chain', sender: 'Client', hasClientTaskIds: true })).toMatchObject({
       results: 4,
     });
   });
 
-  test.for(['chain', 'chord'] as const)('and finishes as a %s while no operator runs', async (shape) => {
+  test.for(['chain', 'chord'] as const)('finishes while no operator runs, if it is a %s', async (shape) => {
     const { violation, struck, tookMs } = await runTakeover(
       { shape, sender: 'Client' },
       { fault: 'NoOperator', at: 0 },

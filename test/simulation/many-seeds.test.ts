@@ -13,8 +13,8 @@ function isNear(worlds: number, recorded: number): boolean {
   return worlds <= 1.5 * recorded + 8 && worlds >= recorded / 1.5 - 8;
 }
 
-describe('the engine, in simulated worlds', () => {
-  test('keeps every invariant in the first 300 fixed worlds, and is deterministic', async () => {
+describe('the workflow engine, in simulated clusters with random faults,', () => {
+  test('keeps every invariant for the first 300 standard seeds, and is deterministic', async () => {
     const { seeds, failures } = await runSeeds({ ...fixedSeeds, count: 300, twice: 30 });
     expect(failures).toEqual([]);
     expect(seeds).toBe(300);
@@ -22,7 +22,7 @@ describe('the engine, in simulated worlds', () => {
 
   // A world that hangs fails this test long before its timeout (`world-threads.ts`).
   test.runIf(isFullRun)(
-    `keeps every invariant in ${count} fixed worlds, is deterministic, and reaches the recorded coverage of checks, faults and events`,
+    `keeps every invariant for ${count} standard seeds, is deterministic, and reaches the expected coverage of checks, faults and events`,
     { timeout: 3_600_000 },
     async () => {
       const tally = await runSeeds({ ...fixedSeeds, twice: 200 });
@@ -48,13 +48,13 @@ describe('the engine, in simulated worlds', () => {
     },
   );
 
-  test('keeps every invariant in worlds whose canvases are not trees', async () => {
+  test('keeps every invariant for workflows that are dependency graphs instead of trees', async () => {
     const { seeds, failures } = await runSeeds({ from: 1, count: 80, graphs: true });
     expect(failures).toEqual([]);
     expect(seeds).toBe(80);
   });
 
-  test('keeps every invariant in worlds whose tasks are cached', async () => {
+  test('keeps every invariant for workflows whose task results are cached', async () => {
     const { seeds, failures, excused } = await runSeeds({ from: 55, count: 40, cached: true });
     expect(failures).toEqual([]);
     expect(seeds).toBe(40);
@@ -62,7 +62,7 @@ describe('the engine, in simulated worlds', () => {
     expect(excused['BatchesNoted']).toBeGreaterThan(0);
   });
 
-  test('has a coverage check that reports the faults and events that never occurred', () => {
+  test('is tested with a coverage check that lists the faults and events that never occurred', () => {
     expect(findUncovered({}, {})).toContain('RedisWiped');
     expect(findUncovered({}, {})).toContain('Published × Running');
     expect(findUncovered({ RedisWiped: 1 }, { 'Published × Running': 3 })).not.toContain('RedisWiped');

@@ -14,7 +14,7 @@ test.each([
     family: 'apiAwayWithLoss',
   },
 ])(
-  '$operators operators that partition the namespaces keep the same invariants as one operator, in $what',
+  'in simulation, $operators operators that divide the namespaces among them keep the same invariants as one operator ($what)',
   async ({ what: _what, ...worlds }) => {
     const { seeds, failures, faults } = await runSeeds(worlds);
     expect(failures.map(({ seed, violation }) => `seed ${seed}: ${violation}`)).toEqual([]);

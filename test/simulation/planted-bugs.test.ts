@@ -32,7 +32,7 @@ async function expectHealthy(bug: string, lastSeed: number): Promise<void> {
   healthyUpTo.set(worldsOf(bug), lastSeed);
 }
 
-describe('the bug that is planted in the simulation as', () => {
+describe('the simulation detects a bug that is injected on purpose', () => {
   test.each(bugs)('$name is found within $within seeds: $what', async ({ name, within }) => {
     // The first seed finds most bugs, and a second thread would run one more for nothing.
     const { failures } = await runSeeds({ from: 1, count: within, bug: name, endsAtFailure: true, threads: 1 });

@@ -116,13 +116,16 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
   ],
 ];
 
-test.for(worlds)('%s', async ([, seed, faults, kind = {}]) => {
-  const { violation, struck, findings } = await runSeed(seed, optionsOf(kind));
-  expect(JSON.stringify(struck), 'this seed no longer draws its faults').toMatch(faults);
-  expect(violation).toBeUndefined();
-  if (kind.needs !== undefined)
-    expect([...findings.uses.keys()], 'try other variants of this seed').toContain(kind.needs);
-});
+test.for(worlds)(
+  'the simulation finds no invariant violation when it replays a rare case: %s',
+  async ([, seed, faults, kind = {}]) => {
+    const { violation, struck, findings } = await runSeed(seed, optionsOf(kind));
+    expect(JSON.stringify(struck), 'this seed no longer draws its faults').toMatch(faults);
+    expect(violation).toBeUndefined();
+    if (kind.needs !== undefined)
+      expect([...findings.uses.keys()], 'try other variants of this seed').toContain(kind.needs);
+  },
+);
 
 /** These seeds once failed too, but nothing checks that they still draw the same faults. */
 const formerFailures: readonly (readonly [seed: number, kind?: WorldKind])[] = [
@@ -134,7 +137,7 @@ const formerFailures: readonly (readonly [seed: number, kind?: WorldKind])[] = [
 ];
 
 test.for(formerFailures)(
-  'the world of seed %i, which once failed, keeps every invariant',
+  'the simulation with seed %i, which once failed, keeps every invariant',
   async ([seed, kind = {}]) => {
     expect((await runSeed(seed, optionsOf(kind))).violation).toBeUndefined();
   },

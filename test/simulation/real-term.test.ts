@@ -48,7 +48,7 @@ function worldWith(change: Partial<SwarmConfig>) {
 test.for([
   ['without a pool', {}],
   ['with a pool', { pool }],
-] as const)('a simulated leader %s runs every controller, and records the run history', async ([, change]) => {
+] as const)('a simulated operator %s runs every controller, and records the run history', async ([, change]) => {
   const { world } = worldWith(change);
   await world.run();
   expect(world.operators.flatMap(({ term }) => term?.loops.size ?? [])).toEqual([controllerSetups.length]);
@@ -56,7 +56,7 @@ test.for([
   expect(pastRuns).toMatchObject([{ summary: { uid: world.cases[0]?.uid, state: 'Succeeded' } }]);
 });
 
-test('every background job runs in a simulated leader, except those for servers that are not simulated', async () => {
+test('a simulated operator runs every periodic background job, except the jobs for servers that are not simulated', async () => {
   const idle = new Set(Object.keys(jobs));
   const noting = <W extends ConnectionWork>(name: string, work: W | undefined): W | undefined =>
     work && {
@@ -111,7 +111,7 @@ test('the task of a lost node runs again a minute after Kubernetes has noticed, 
   expect(world.cases[0]?.finished?.state).toBe('Succeeded');
 });
 
-test('the task of a namespace that is deleted is stopped, although its pod would wait for it', async () => {
+test('a running task is stopped when its namespace is deleted, although its pod would otherwise wait for the task to finish', async () => {
   const { world, at, busyPod } = worldWith({ pool, taskMs: 600_000 });
   const { api, cases } = world;
   const isBusy: boolean[] = [];

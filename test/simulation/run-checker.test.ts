@@ -57,15 +57,15 @@ function endedRun({ cancelled, losses, kept }: { cancelled: Cancelled; losses: n
   return { workflow, run: { uid: '', run48: '' }, stored, losses, ...calm };
 }
 
-describe("the checker's rule for the result of a succeeded run", () => {
-  test('lets the result be missing when Redis lost it and the run was cancelled', () => {
+describe("the simulation's check of a succeeded run's result", () => {
+  test('accepts a missing result if Redis lost it and the run was cancelled', () => {
     expect(checkRun(endedRun({ cancelled: 'Cancelled', losses: 1 }))).toBe('Succeeded');
   });
 
   test.each([
     { why: 'Redis forgot nothing', cancelled: 'Cancelled', losses: 0 },
     { why: 'its task could run again', cancelled: '', losses: 1 },
-  ] as const)('does not let the result be missing when $why', ({ cancelled, losses }) => {
+  ] as const)('reports a missing result as a violation when $why', ({ cancelled, losses }) => {
     expect(() => checkRun(endedRun({ cancelled, losses }))).toThrow(ResultLost);
   });
 

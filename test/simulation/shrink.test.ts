@@ -3,7 +3,7 @@ import { plantedBugs } from '../../tools/simulation/bugs/planted-bugs.ts';
 import { runSeed } from '../../tools/simulation/runner/run-seed.ts';
 import { shrinkFaults } from '../../tools/simulation/runner/shrink.ts';
 
-test('a failing seed is shrunk to the faults that cause the failure, and still fails with only those', async () => {
+test('a failing simulation is shrunk to a minimal set of faults that still causes the failure', async () => {
   const { options } = plantedBugs['edgeTriggeredFinish']!;
   for (let seed = 1; ; seed += 1) {
     const { violation, struck } = await runSeed(seed, options);

@@ -84,7 +84,7 @@ const losses: readonly (Loss & { readonly what: string })[] = [
 ];
 
 test.for(losses.flatMap((loss) => [1, 2, 3, 4].map((heard) => ({ ...loss, heard }))))(
-  'a task that the status showed as succeeded does not run again when Redis lost $what and the new leader has seen $heard changes',
+  "a task shown as succeeded is not rerun after Redis lost $what, even if the new leader's watch has seen only $heard changes",
   async ({ heard, ...loss }) => {
     const world = worldWithStaleStandby(heard, loss);
     await world.run();

@@ -9,7 +9,7 @@ const root = join(import.meta.dirname, '..', '..');
 const read = (...path: string[]): string => readFileSync(join(root, ...path), 'utf8');
 const environment = { ARPEGGIO_NAMESPACE: 'a', ARPEGGIO_POD_NAME: 'b', ARPEGGIO_WORKER_IMAGE: 'c' };
 
-describe('the chart', () => {
+describe('the Helm chart', () => {
   test('offers the log levels that the operator knows', () => {
     const schema = JSON.parse(read('charts', 'arpeggio', 'values.schema.json')) as {
       properties: { logLevel: { enum: string[] } };
@@ -39,7 +39,7 @@ describe('the chart', () => {
     expect(() => parsed('maximum', 1)).toThrow('ARPEGGIO_MAX_LIST_BYTES');
   });
 
-  test('accepts only those maximum ages of past runs that the operator accepts at its start', () => {
+  test('allows only values of `history.maxAge` that the operator accepts at startup', () => {
     const schema = JSON.parse(read('charts', 'arpeggio', 'values.schema.json')) as {
       properties: { history: { properties: { maxAge: { pattern: string } } } };
     };
@@ -49,7 +49,7 @@ describe('the chart', () => {
     for (const age of taken) expect(() => parseConfig({ ...environment, ARPEGGIO_HISTORY_MAX_AGE: age })).not.toThrow();
   });
 
-  test("shares the pod's process namespace, so that SIGTERM stops an operator that has no handler yet", () => {
+  test("shares the pod's process namespace, so that SIGTERM stops an operator that has not installed its signal handler yet", () => {
     expect(read('charts', 'arpeggio', 'templates', 'operator', 'deployment.yaml')).toContain(
       '      shareProcessNamespace: {{ ne (toString .Values.shareProcessNamespace) "false" }}\n',
     );

@@ -13,7 +13,7 @@ function adaptive(drawn: SwarmConfig, seed: number): SwarmConfig {
   return { ...drawn, pool: drawn.pool && withAdaptivePolicy(drawn.pool, waitMs) };
 }
 
-test('a pool with the adaptive policy keeps every invariant, with and without faults and startAhead', async () => {
+test('in simulation, a WorkerPool with the adaptive autoscaling policy keeps every invariant, with and without faults and `startAhead`', async () => {
   const violations: string[] = [];
   for (let seed = 1; seed <= worlds; seed += 1) {
     const isAhead = seed % 5 === 0;

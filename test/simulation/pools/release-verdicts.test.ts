@@ -13,7 +13,7 @@ function run(count: number, options: Omit<ReleaseWorldOptions, 'seed'>) {
 }
 
 test(
-  'with random failures and outages, at most 1 healthy release in 100 is undone, and none stays undone',
+  'with random task failures and outages, at most 1 healthy WorkerPool rollout in 100 is rolled back, and none stays rolled back',
   slowly,
   () => {
     const results = run(worlds, { outages: 'Random' });
@@ -22,14 +22,18 @@ test(
   },
 );
 
-test('no healthy release stays undone after an outage that begins as its first pod starts', slowly, () => {
-  const results = run(worlds / 4, { outages: 'AtRelease' });
-  expect(results.filter(({ wasUndone }) => wasUndone).length).toBeGreaterThan(0);
-  expect(results.filter(({ staysUndone }) => staysUndone)).toEqual([]);
-});
+test(
+  'no healthy WorkerPool rollout stays rolled back after an outage that begins as its first pod starts',
+  slowly,
+  () => {
+    const results = run(worlds / 4, { outages: 'AtRelease' });
+    expect(results.filter(({ wasUndone }) => wasUndone).length).toBeGreaterThan(0);
+    expect(results.filter(({ staysUndone }) => staysUndone)).toEqual([]);
+  },
+);
 
 test.for(['ModuleNotFoundError()', 'TypeError()'])(
-  'a release that fails a task with %s stays undone',
+  'a WorkerPool rollout whose new version fails a task with %s stays rolled back in at least 95 of 100 simulations',
   slowly,
   (bug) => {
     // The others are slow pools in which the task had run too rarely before the release.

@@ -41,7 +41,7 @@ test.each<{ why: string; first: Partial<RankedPod>; then?: Partial<RankedPod> }>
   },
   { why: 'among otherwise equal pods, scale-down removes a much younger one', first: { ageMs: 1_000 } },
   { why: 'scale-down breaks the remaining ties by UID', first: { uid: 'a' }, then: { ageMs: 50_000 } },
-])('$why', ({ first, then = {} }) => {
+])('the simulated cluster removes pods in the same order as a Kubernetes ReplicaSet: $why', ({ first, then = {} }) => {
   const [one, other] = [
     { ...idle, ...first },
     { ...idle, ...then },

@@ -9,7 +9,7 @@ import { runSeed } from '../../../tools/simulation/runner/run-seed.ts';
 
 const worlds = 24;
 
-test('a pool with startAhead keeps every invariant, with and without faults', async () => {
+test('in simulation, a WorkerPool that starts pods before work is due (`startAhead`) keeps every invariant, with and without faults', async () => {
   const [violations, ahead]: [string[], number[]] = [[], []];
   for (let seed = 1; seed <= worlds; seed += 1) {
     const { violation, coverage } = await runSeed(seed, {
@@ -25,7 +25,7 @@ test('a pool with startAhead keeps every invariant, with and without faults', as
   expect(ahead.length).toBeGreaterThan(worlds / 2);
 });
 
-test('a pool without startAhead starts a pod for a step that expires, and keeps every invariant', async () => {
+test('in simulation, a WorkerPool without `startAhead` still starts a pod early for a delayed step with `expires`, and keeps every invariant', async () => {
   let ahead = 0;
   for (let seed = 1; seed <= 8; seed += 1) {
     const { violation, coverage } = await runSeed(seed, {

@@ -48,7 +48,7 @@ function follow(
   });
 }
 
-test('a duplicate call names its primary call, and counts neither as a failure nor in durations', () => {
+test('a deduplicated task call records which call it was merged into, and counts in neither failure nor duration statistics', () => {
   const note = { ...returned, attempt: 'Raised', error: 'Boom()', mergedInto: 'first' };
   const { ended, worker } = follow({ notes: decodeEventBatch(JSON.stringify({ notes: [note] }))?.notes ?? [] });
   expect(unpackAttempts(packAttempts(ended))).toMatchObject([{ state: 'Merged', mergedInto: 'first' }]);
@@ -56,12 +56,12 @@ test('a duplicate call names its primary call, and counts neither as a failure n
   expect([worker.failed, tally]).toMatchObject([0, { failed: 0, other: 1, waited: emptyHistogram() }]);
 });
 
-test('the copies of a task in two queues are two attempts, even if they begin in the same millisecond', () => {
+test('the task history counts copies of a task in two queues as two attempts, even if they begin in the same millisecond', () => {
   const { ended, worker } = follow({ notes: [begun, { ...begun, queue: 'audit' }, { ...returned, queue: 'audit' }] });
   expect([ended, worker.running]).toMatchObject([[{ queue: 'audit' }], [{ queue: 'q' }]]);
 });
 
-describe('an attempt that has begun', () => {
+describe('in the task history, an attempt that a worker has started', () => {
   test.each<[string, readonly Partial<AttemptEventBatch>[], readonly string[], number]>([
     ['counts as running until its end is reported', [{}], [], 1],
     ['ends once', [{ notes: [returned] }], ['Succeeded'], 0],
@@ -75,12 +75,12 @@ describe('an attempt that has begun', () => {
     ['has an unknown end if a snapshot omits it', [{ running: [] }], ['Unknown'], 0],
     ['is not ended by a snapshot from the moment in which it began', [{ running: [], atMs: 1_100 }], [], 1],
     ['is lost if its worker starts again', [{ startedAtMs: 9_000, serial: 1 }], ['Lost'], 0],
-  ])('%s', (_, later, states, running) => {
+  ])("follows the worker's later reports: it %s", (_, later, states, running) => {
     const { ended, worker } = follow({ notes: [begun] }, ...later);
     expect([ended.map(({ state }) => state), worker.running.length]).toEqual([states, running]);
   });
 
-  test('has waited since its eta, or else for the time that is estimated from its queue', () => {
+  test("has its queue wait measured from its eta, or else estimated from the queue's length", () => {
     expect(follow({ notes: [{ ...returned, dueAtMs: 400 }, returned] }).ended).toMatchObject([
       { waitedMs: 600, isWaitEstimated: false },
       { waitedMs: 70, isWaitEstimated: true },
@@ -100,7 +100,7 @@ describe('an attempt that has begun', () => {
     ['counts as running while leases are unknown', { isBusy: undefined }, 0],
     ['counts as running if the operator was not listening', { listeningSinceMs: nowMs + 1 }, 0],
     ['is lost at once with its pod', { hasPod: false, nowMs }, 1],
-  ])('%s', (_, signs, lost) => {
+  ])('is judged running or lost when its worker stops reporting: it %s', (_, signs, lost) => {
     expect(judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, ...signs })?.ended ?? []).toHaveLength(lost);
   });
 
@@ -112,7 +112,7 @@ describe('an attempt that has begun', () => {
     ]);
   });
 
-  test('gets a cause that is known only after its worker has started again, and is not counted twice', () => {
+  test("is given the cause of its worker's death even if the cause is found only after a restart, and is not counted twice", () => {
     const { ended, worker } = follow({ notes: [begun] }, { startedAtMs: 9_000, notes: [{ ...begun, id: 'b' }] });
     expect(ended).toMatchObject([
       { error: "WorkerLost('cause unknown: the worker restarted while the task was running')" },
@@ -148,7 +148,7 @@ function ended(agoMs: number, more: Partial<EndedAttempt> = {}, ranMs = 100): En
   };
 }
 
-describe('failures', () => {
+describe('task failures in the task history', () => {
   const groupsOf = (failures: readonly EndedAttempt[]) => withFailures([], failures, { tracebacks: new Map(), nowMs });
   const failed = (error: string, agoMs = 0): EndedAttempt => ended(agoMs, { state: 'Failed', error });
 
@@ -165,7 +165,7 @@ describe('failures', () => {
       ['KeyError(7)', "KeyError('email')", 'KeyError(8)'],
       ['KeyError(…)', "KeyError('email')"],
     ],
-  ])('%j form the groups %j', (errors, groups) => {
+  ])('are grouped by similar error text: %j form the groups %j', (errors, groups) => {
     expect(groupsOf(errors.map((error) => failed(error))).map(({ error }) => error)).toEqual(groups);
   });
 
@@ -182,7 +182,7 @@ describe('failures', () => {
     ['a step that recovers', tries(['Failed', 'Succeeded'], (nth) => ({ id: ofStep(0, nth) })), [1, 0]],
     ['a step with changing errors', tries(sixFailures, (nth) => ({ id: ofStep(0, nth), error: `E${nth}()` })), [6, 1]],
     ['a step with a client id', tries(['Failed', 'Failed'], (nth) => ({ stepId: ofStep(0, nth) })), [2, 1]],
-  ])('count each failed task once, after %s', (_, attempts, expected) => {
+  ])('count each failed task once, however many attempts it had: %s', (_, attempts, expected) => {
     const oneByOne = attempts
       .toSorted((one, other) => one.endedAtMs - other.endedAtMs)
       .reduce((groups, each) => withFailures(groups, [each], { tracebacks: new Map(), nowMs }), groupsOf([]));
@@ -204,7 +204,7 @@ describe('failures', () => {
   });
 });
 
-describe('the comparison between releases', () => {
+describe("the comparison of a task's duration between versions of its WorkerPool", () => {
   const runs = (image: string, ranMs: number, agosMs: readonly number[], pool = 'cpu'): EndedAttempt[] =>
     agosMs.map((agoMs) => ended(agoMs, { at: { pod: 'p', pool, revision: image, image } }, ranMs));
   const old = runs('old', 100, [9 * hourMs, 8 * hourMs, 7 * hourMs]);
@@ -222,7 +222,7 @@ describe('the comparison between releases', () => {
     ],
     ['skips a release that was soon replaced', [...old, ...runs('brief', 9, [5 * hourMs]), ...next], 3],
     ['does not compare two pools', [...old, ...runs('new', 300, [3, 2, 1], 'gpu')], undefined],
-  ])('%s', (_, attempts, ratio) => {
+  ])('gives a ratio only for comparable versions: it %s', (_, attempts, ratio) => {
     const releases = [...withAttempts(undefined, attempts).releases];
     const facts = {
       namespace: 'ml',
@@ -238,14 +238,14 @@ describe('the comparison between releases', () => {
   });
 });
 
-test('percentiles of durations are accurate to within a tenth', () => {
+test('percentiles of task durations are accurate to within 10 percent', () => {
   const durations = emptyHistogram();
   for (let ms = 1; ms <= 10_000; ms += 1) addDuration(durations, ms);
   for (const part of [0.01, 0.5, 0.95])
     expect(Math.abs(quantileMs(durations, part) / (part * 10_000) - 1)).toBeLessThan(0.1);
 });
 
-describe('the wait in a queue', () => {
+describe('the estimate of how long a task waited in its queue', () => {
   /** Four readings a second. Each pair is what waits and what was taken during one second. */
   function waitsAfter(seconds: readonly (readonly [waiting: number, taken: number])[]): QueueWaitEstimator {
     const waits = new QueueWaitEstimator();
@@ -272,7 +272,7 @@ describe('the wait in a queue', () => {
     expect(waits.waitedMs(7_010)).toBeGreaterThan(2_500);
   });
 
-  test('during a cold start is not attributed to the task that follows at once', () => {
+  test("does not charge a worker's cold start to a second task that arrives just afterwards", () => {
     const waits = waitsAfter([[0, 0], ...Array.from({ length: 37 }, () => [1, 0] as const), [0, 2]]);
     expect([37_900, 37_950].map((atMs) => waits.waitedMs(atMs))).toEqual([36_900, 200]);
   });
@@ -284,7 +284,7 @@ describe('the wait in a queue', () => {
     expect(waits.waitedMs(10_001)).toSatisfy((ms: number) => ms > 2_500 && ms <= 4_001);
   });
 
-  test('is unknown for messages that were there before the first reading', () => {
+  test("is unknown for messages that were queued before the queue's length was first read", () => {
     expect(
       waitsAfter([
         [5, 0],

@@ -11,7 +11,7 @@ const noted = (id: string, error = 'E()'): ReportedAttempt => ({
   traceback: 'at t',
 });
 
-test('an idle worker writes no events, and a busy one only a snapshot of its running tasks', () => {
+test('an idle worker writes no task events, and a worker with long-running tasks writes only a periodic list of them', () => {
   const [batches, running] = [new AttemptEventBatcher(writer), new Map([[1, noted('a')]])];
   expect(batches.make([], running, 1)).toEqual([]);
   expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toEqual([]);
@@ -20,14 +20,14 @@ test('an idle worker writes no events, and a busy one only a snapshot of its run
   ]);
 });
 
-test('a loss of attempt events is reported once, even by a worker that has become idle', () => {
+test('a worker that has lost some of its task events reports the loss once, even if it has become idle', () => {
   const batches = new AttemptEventBatcher(writer);
   batches.recordLoss(5);
   expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toMatchObject([{ lostSinceMs: 5, running: [] }]);
   expect(batches.make([noted('a')], new Map(), eventTimes.snapshotIntervalMs)[0]).not.toHaveProperty('lostSinceMs');
 });
 
-test('a flood of one error does not crowd out the traceback of another', () => {
+test("in a worker's task events, a flood of one error does not crowd out the traceback of a different error", () => {
   const storm = Array.from({ length: 100 }, (_, at) => noted(String(at)));
   const [{ tracebacks = {} } = {}] = new AttemptEventBatcher(writer).make(
     [...storm, noted('rare', 'F()')],
@@ -38,7 +38,7 @@ test('a flood of one error does not crowd out the traceback of another', () => {
   expect(tracebacks).toHaveProperty('rare');
 });
 
-test('memory use is read only when a batch is written, and not for every batch in quick succession', () => {
+test('a worker reads its memory use only when it writes a batch of task events, and skips the reading for batches in quick succession', () => {
   const readMemory = vi.fn(() => ({ usedBytes: 1, limitBytes: 2 }));
   const batches = new AttemptEventBatcher(writer, readMemory);
   expect(batches.make([], new Map(), 0)).toEqual([]);

@@ -142,12 +142,15 @@ test.for<readonly [string, readonly EndedAttempt[], string, string]>([
     'Succeeded',
     '(a:Succeeded | b:Succeeded)',
   ],
-])('in a native canvas, %s', ([, records, state, sketch]) => {
-  const job = jobOf(records, 'a');
-  expect([job?.state, sketchOf(job)]).toEqual([state, sketch]);
-});
+])(
+  'the state of a canvas that Celery runs by itself is reconstructed from the task history: %s',
+  ([, records, state, sketch]) => {
+    const job = jobOf(records, 'a');
+    expect([job?.state, sketchOf(job)]).toEqual([state, sketch]);
+  },
+);
 
-test('a job is found by any of its task ids, and a plain task with retries is not a job', () => {
+test('a Celery-run canvas is found in the task history by any of its task ids, and a single task with retries is not taken for a canvas', () => {
   const records = attempts(
     ['a', 'Running', header],
     ['plain', 'Retried'],
@@ -161,7 +164,7 @@ test('a job is found by any of its task ids, and a plain task with retries is no
   );
 });
 
-test('a job whose attempts the history has dropped reports that, and shows no step as pending', () => {
+test('a Celery-run canvas whose older attempts were dropped from the task history is reported as incomplete, with no step shown as pending', () => {
   const records = attempts(['b', 'Retried', { parentId: 'a', next: [step('c')] }]);
   expect(jobOf(records, 'c')?.gaps).toEqual([expect.stringMatching(/^no attempt is recorded for at least 1 of/)]);
   const cut = jobOf(records, 'c', 2_000);
@@ -171,7 +174,7 @@ test('a job whose attempts the history has dropped reports that, and shows no st
   expect([cut?.state, sketchOf(cut)]).toEqual(['Unknown', 'b:Unknown > c:Unknown']);
 });
 
-test('while messages cannot be read, a group has an unknown state, and a chord whose body has run does not', () => {
+test('while queued messages cannot be read, a Celery-run group has an unknown state, but a chord whose body has succeeded counts as succeeded', () => {
   const group = attempts(['a', 'Succeeded', { group: 'g', groupIndex: 0 }]);
   expect([jobOf(group, 'g')?.state, jobOf(group, 'g', 0, { hasUnseenMessages: true })?.state]).toEqual([
     'Succeeded',
@@ -181,14 +184,14 @@ test('while messages cannot be read, a group has an unknown state, and a chord w
   expect(jobOf(chord, 'g', 0, { hasUnseenMessages: true })?.state).toBe('Succeeded');
 });
 
-test('two chains that end in the same id are reported as several calls', () => {
+test('two Celery chains that end in the same task id are shown as one canvas, with a note that several calls used the id', () => {
   const next = [step('export-7')];
   expect(jobOf(attempts(['a', 'Failed', { next }], ['b', 'Running', { next }]), 'export-7')?.gaps).toEqual([
     'several calls have used the id export-7, and are shown as one job',
   ]);
 });
 
-test('a job that announces more than 30,000 steps says that it is not shown whole', () => {
+test('a Celery-run canvas with more than 30,000 steps is shown truncated, with a note that it is too large', () => {
   const members = Array.from({ length: 2_000 }, (_, member) => {
     const next = Array.from({ length: 19 }, (_each, nth) => step(`${member}.${nth}`));
     return [`${member}`, 'Running', { next, group: 'g' }] as const;
@@ -199,7 +202,7 @@ test('a job that announces more than 30,000 steps says that it is not shown whol
   });
 });
 
-test('a chord of 10,000 fits into the task history, and lists its failed member among 60', () => {
+test('a chord of 10,000 tasks fits into the task history, and its one failed task is among the 60 members shown', () => {
   const uuid = (nth: number) => `8c9f1c1e-52f4-4f0b-9d5e-${String(nth).padStart(12, '0')}`;
   const members = Array.from({ length: 10_000 }, (_, groupIndex) => {
     return [
@@ -218,7 +221,7 @@ test('a chord of 10,000 fits into the task history, and lists its failed member 
   expect(job?.elements.filter(({ taskId }) => taskId === uuid(9_000))).toMatchObject([{ state: 'Failed' }]);
 });
 
-test('a job is found across entries of the history, however many senders lie between them', () => {
+test('tasks that each sent the next are found as one canvas, even when they are spread over many entries of the task history', () => {
   const calls = Array.from(
     { length: 20 },
     (_, nth) => [`t"${nth + 1}`, 'Succeeded', { parentId: `t"${nth}` }] as const,
@@ -227,7 +230,7 @@ test('a job is found across entries of the history, however many senders lie bet
   expect(recordsOfJob([], 't"20', packed).map(({ id }) => id)).toEqual(calls.map(([id]) => id));
 });
 
-test('a task that has sent itself 20,000 times is shown in a limited number of elements', () => {
+test('a task that has sent itself 20,000 times is shown in fewer than 100 rows', () => {
   const calls = Array.from(
     { length: 20_000 },
     (_, nth) => [`t${nth + 1}`, 'Succeeded', { parentId: `t${nth}` }] as const,
@@ -238,7 +241,7 @@ test('a task that has sent itself 20,000 times is shown in a limited number of e
   expect(job?.elements.map(({ taskId }) => taskId)).toContain('t19000');
 });
 
-test('plain tasks and the steps of runs are stored as before, and links leave the earlier lists unchanged', () => {
+test('recording canvas links (parent, group, next step) in the task history leaves the existing stored format unchanged', () => {
   const unlinked = attempts(['a', 'Succeeded'], ['b', 'Succeeded', { parentId: 'a', stepId: 'step' }]);
   expect(packAttemptsWithLinks(unlinked)).toBe(packAttempts(unlinked));
   const linked = attempts(['a', 'Failed', { ...header, parentId: 'p', groupIndex: 0 }]);
@@ -248,14 +251,14 @@ test('plain tasks and the steps of runs are stored as before, and links leave th
   expect(unpackAttempts(packAttemptsWithLinks(linked))).toEqual(linked);
 });
 
-test('malformed and oversized links are reduced to what is valid', () => {
+test("malformed or oversized canvas links (group, next step) in a worker's task event are reduced to their valid parts", () => {
   const next = [['a', 7], null, { chain: 'x' }, ...Array.from({ length: 1_000 }, () => step('b'))];
   const links = parseCanvasLinks({ next, groups: [1, 'g'], rootId: {}, isAckedEarly: 'yes' });
   expect({ ...links, next: links.next?.slice(0, 4) }).toEqual({ next: [1, 1, 1, step('b')], groups: ['g'] });
   expect(links.next).toHaveLength(200);
 });
 
-test('a requeued step whose message is in no queue is not promised another attempt', () => {
+test('a requeued task of a Celery-run canvas whose message is in no queue is reported as possibly dropped, not as waiting', () => {
   const records = attempts(['a', 'Requeued', { next: [step('b')] }]);
   const later = { nowMs: 60_000, mayDropWaiting: true };
   expect(jobOf(records, 'b')).toMatchObject({ state: 'Waiting', gaps: [] });
@@ -270,7 +273,7 @@ test('a requeued step whose message is in no queue is not promised another attem
   expect(behindBacklog?.gaps.join()).toMatch(/among the messages that were not read, RabbitMQ may have dropped it/);
 });
 
-test('a retry whose countdown has not ended is not reported as missing', () => {
+test('a task of a Celery-run canvas that waits for its retry countdown is not reported as missing', () => {
   const records = attempts(['a', 'Retried', { next: [step('b')], untilMs: 600_000 }]);
   expect(jobOf(records, 'b', 0, { nowMs: 60_000 })).toMatchObject({ state: 'Waiting', gaps: [] });
 });
@@ -280,7 +283,10 @@ test.each([
   ['Revoked', 'has stopped'],
   ['Rejected', 'has stopped'],
   ['Ignored', 'will never end'],
-] as const)('after a member that is %s, a chord %s', (state, text) => {
-  const job = jobOf(attempts(['a', state, { group: 'g', next: [step('body')] }]), 'body');
-  expect(job?.message).toContain(`the job ${text}: body body cannot run`);
-});
+] as const)(
+  'the explanation for a Celery-run chord says why its body cannot run: after a header task is %s, the chord %s',
+  (state, text) => {
+    const job = jobOf(attempts(['a', state, { group: 'g', next: [step('body')] }]), 'body');
+    expect(job?.message).toContain(`the job ${text}: body body cannot run`);
+  },
+);

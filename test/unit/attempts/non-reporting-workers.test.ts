@@ -11,7 +11,7 @@ function looksAt(endedSoFar: readonly (number | undefined)[]): readonly (number 
   });
 }
 
-test('a worker that ends a task without sending attempt events is reported once', () => {
+test("the operator reports once that a worker finishes tasks without sending Arpeggio's task events", () => {
   expect(looksAt([0, 1, 1, 1, 1, 1, 1])).toEqual([
     undefined,
     undefined,
@@ -23,6 +23,6 @@ test('a worker that ends a task without sending attempt events is reported once'
   ]);
 });
 
-test('a worker that is idle, or whose attempt events arrive, is not reported', () => {
+test('a worker that is idle, or whose task events arrive, is not flagged for missing task events', () => {
   expect([...looksAt([3, 3, 3, 3]), ...looksAt([0, 1, undefined, undefined])].filter(Boolean)).toEqual([]);
 });

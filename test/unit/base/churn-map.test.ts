@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ChurnMap } from '#core/base/churn-map.ts';
 
-test('the map keeps its entries and their order while thousands of others are added and deleted', () => {
+test('`ChurnMap` keeps its entries and their order while thousands of other entries are added and deleted', () => {
   const map = new ChurnMap<number, string>();
   for (let n = 0; n < 3_000; n += 1) {
     map.set(n, `of ${n}`);

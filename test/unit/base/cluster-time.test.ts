@@ -12,15 +12,21 @@ test.each([
   { why: 'a slow reply proves nothing', redis: [0, 8_000], operator: -90_000, api: 0, offset: 0 },
   { why: 'the middle one of three clocks counts', redis: [90_000, 90_000], operator: -60_000, api: 0, offset: 90_000 },
   { why: 'two clocks cannot decide', redis: [90_000, 90_000], operator: 0, api: undefined, offset: 0 },
-] as const)('the offset of Redis is $offset ms when $why', ({ redis, operator, api, offset }) => {
-  expect(redisOffsetOf({ redisMs: redis, operatorMs: operator, apiServerMs: api })).toBe(offset);
-});
+] as const)(
+  'comparing the clocks of Redis, the operator and the API server gives Redis an offset of $offset ms when $why',
+  ({ redis, operator, api, offset }) => {
+    expect(redisOffsetOf({ redisMs: redis, operatorMs: operator, apiServerMs: api })).toBe(offset);
+  },
+);
 
 test.each([
   { offsetMs: 5_000, shown: 90, reported: undefined },
   { offsetMs: -5_600, shown: undefined, reported: -6 },
   { offsetMs: 91_400, shown: 90, reported: 90 },
   { offsetMs: 94_000, shown: 90, reported: 94 },
-])('an offset of $offsetMs ms that was shown as $shown is reported as $reported', ({ offsetMs, shown, reported }) => {
-  expect(reportedOffsetOf(offsetMs, shown)).toBe(reported);
-});
+])(
+  'a clock offset is reported in seconds, ignoring small changes: $offsetMs ms, last reported as $shown, is reported as $reported',
+  ({ offsetMs, shown, reported }) => {
+    expect(reportedOffsetOf(offsetMs, shown)).toBe(reported);
+  },
+);

@@ -7,7 +7,7 @@ test('the count of JSON values includes lists and objects as well as their conte
   expect(countJsonValues(' {"a": [1, NaN, {}, [ ]], "b\\"": -Infinity} ')).toBe(7);
 });
 
-test('the values of a text can be counted exactly when the text is valid JSON', () => {
+test('`countJsonValues` returns a count if and only if the text is valid JSON', () => {
   const token = fc.constantFrom(...'[ ] { } , : "a" "\\x" " 1 01 - 1.5 null'.split(' '), ' ', '"\n"');
   const cut = fc
     .tuple(fc.json(), fc.nat(30), token)

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 
-test('any time is formatted as Python formats it, and parsed back', () => {
+test('any timestamp is formatted in ISO 8601 as Python formats it, and parsed back unchanged', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 4_102_444_800_000 }), (ms) => {
       expect(isoOf(ms)).toBe(new Date(ms).toISOString().replace('Z', '000+00:00'));
@@ -20,7 +20,9 @@ test.each([
   ['0099-01-02T03:04:05Z', Date.parse('0099-01-02T03:04:05Z')],
   ['2027-02-30T00:00:00Z', Date.UTC(2027, 2, 2)],
   ['garbage', NaN],
-])('the time %s is parsed', (text, want) => expect(msOf(text)).toBe(want));
+])('parsing the ISO timestamp %s gives the right instant, or NaN for invalid text', (text, want) =>
+  expect(msOf(text)).toBe(want),
+);
 
 test.each([
   [1_000.073, '1970-01-01T00:00:01.000073+00:00'],

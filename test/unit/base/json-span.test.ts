@@ -36,11 +36,11 @@ describe("extracting the JSON text of one key's value", () => {
     { why: 'is undefined for an array', text: '["a"]', key: 'a', want: undefined },
     { why: 'is undefined when the text is cut off', text: '{"a": {"b": 1}', key: 'c', want: undefined },
     { why: 'is undefined for empty text', text: '', key: 'a', want: undefined },
-  ])('$why', ({ text, key, want }) => expect(cut(text, key)).toBe(want));
+  ])('gives exactly that text, or undefined: it $why', ({ text, key, want }) => expect(cut(text, key)).toBe(want));
 });
 
-describe('splitting JSON text', () => {
-  test('gives every value of any object, whatever the white space', () => {
+describe('the helpers that work on raw JSON text', () => {
+  test('split any object into its values, whatever the white space', () => {
     fc.assert(
       fc.property(fc.dictionary(fc.string(), fc.jsonValue()), fc.constantFrom(0, 1, '\t'), (object, space) => {
         const parsed = JSON.parse(JSON.stringify(object)) as Record<string, unknown>;
@@ -50,7 +50,7 @@ describe('splitting JSON text', () => {
     );
   });
 
-  test('gives every element of any array', () => {
+  test('split any array into its elements', () => {
     fc.assert(
       fc.property(fc.array(fc.jsonValue()), fc.constantFrom(0, 1, '\t'), (array, space) => {
         const parsed = JSON.parse(JSON.stringify(array)) as unknown[];
@@ -61,12 +61,12 @@ describe('splitting JSON text', () => {
     );
   });
 
-  test.each(['', '[', '[1', '[1,', '[1,]', '[1 2]', '{}', '[1]x'])('refuses %j as an array', (text) => {
+  test.each(['', '[', '[1', '[1,', '[1,]', '[1 2]', '{}', '[1]x'])('reject %j as not a valid array', (text) => {
     expect(elements(text)).toBeUndefined();
   });
 
   test.each(['', '{', '{"a"', '{"a":', '{"a":1', '{"a":1,}', '{a:1}', '[]', '{}x'])(
-    'refuses %j as an object',
+    'reject %j as not a valid object',
     (text) => {
       expect(entries(text)).toBeUndefined();
     },
@@ -78,7 +78,7 @@ describe('splitting JSON text', () => {
   ])('can prepend a value to the array $rest', ({ rest, want }) => expect(prepend('1.0', rest as JsonText)).toBe(want));
 });
 
-test('a string is quoted as JSON.stringify does it', () => {
+test('the `quote` helper quotes a string exactly as `JSON.stringify` does', () => {
   const texts = [...Array.from({ length: 256 }, (_, code) => `a${String.fromCharCode(code)}b`), '', '\ud800', '😀'];
   expect(texts.map((text) => quote(text))).toEqual(texts.map((text) => JSON.stringify(text)));
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { canonicalJson, isRawNumber, parseJson, stringifyJson } from '#core/base/json-text.ts';
 
-describe('JSON that keeps the text of its numbers', () => {
+describe('with the JSON parser that preserves how numbers were written', () => {
   test.each([
     '1',
     '1.0',
@@ -12,12 +12,12 @@ describe('JSON that keeps the text of its numbers', () => {
     '[1.50,{"a":1.0,"b":[2]}]',
     '{"z":1,"a":"1.0"}',
     '"a string with 1.0 and 9007199254740993"',
-  ])('%s comes back as it was written', (text) => {
+  ])('%s is serialized back exactly as it was written', (text) => {
     expect(stringifyJson(parseJson(text))).toBe(text);
   });
 
   test.each(['1.0', '-0', '-0.0', '1E+3', '1.50e-7', '9007199254740993'])(
-    '%s keeps its text before all that can follow a value',
+    'the number %s keeps its spelling, whatever delimiter or white space follows it',
     (number) => {
       for (const around of ['#', ' # ', '[#]', '[#,1]', '[1, # ,1]', '{"a":#}', '{"a":\n#\r\n\t}']) {
         const text = around.replace('#', number);
@@ -31,7 +31,7 @@ describe('JSON that keeps the text of its numbers', () => {
     expect(isRawNumber(parseJson('1.0'))).toBe(true);
   });
 
-  test('canonical text ignores the order of keys, at every depth, and nothing else', () => {
+  test('the canonical form of a value sorts keys at every depth, and changes nothing else', () => {
     expect(canonicalJson(parseJson('{"b":{"y":1.0,"x":[2,1]},"a":null}'))).toBe('{"a":null,"b":{"x":[2,1],"y":1.0}}');
   });
 });

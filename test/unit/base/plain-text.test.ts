@@ -15,7 +15,7 @@ describe('untrusted text that is prepared for display', () => {
     { why: 'cannot change the writing direction', text: 'user\u202etxt.exe\u2066', want: 'user\\u202etxt.exe\\u2066' },
     { why: 'has only visible line breaks', text: 'a\u2028b\x85c', want: 'a\nb\nc' },
     { why: 'cannot hide one control sequence within another', text: '\x1b[3\x1b[31m1mx', want: '31mx' },
-  ])('$why', ({ text, want }) => {
+  ])('keeps its readable content and loses terminal control codes: it $why', ({ text, want }) => {
     const plain = plainText(text);
     expect(plain).toBe(want);
 

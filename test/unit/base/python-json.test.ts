@@ -2,14 +2,16 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { isPythonJson, parsePythonJson, strictJson, stringifyPythonJson } from '#core/base/python-json.ts';
 
-describe('JSON as Python writes it', () => {
+describe('JSON as Python writes it, with NaN and Infinity', () => {
   test.each([
     { text: '[NaN, Infinity, -Infinity]', want: [Number.NaN, Infinity, -Infinity] },
     { text: '{"a": NaN, "b": "NaN, \\"Infinity"}', want: { a: Number.NaN, b: 'NaN, "Infinity' } },
     { text: '[-0, 0]', want: [-0, 0] },
-  ])('$text is read', ({ text, want }) => expect(parsePythonJson(text)).toEqual(want));
+  ])('is parsed into the matching JavaScript values: $text', ({ text, want }) =>
+    expect(parsePythonJson(text)).toEqual(want),
+  );
 
-  test.each(['', 'nan', '[NaN', '{"a": Infinit}', 'NaNNaN'])('%j is refused', (text) =>
+  test.each(['', 'nan', '[NaN', '{"a": Infinit}', 'NaNNaN'])('is rejected if it is malformed: %j', (text) =>
     expect(isPythonJson(text)).toBe(false),
   );
 

@@ -10,7 +10,7 @@ const values: readonly unknown[] = [
   parseJson('{"__proto__":{}}'),
 ];
 
-test('two JSON values are equal exactly when their canonical texts are equal', () => {
+test('`isSameJson` finds two values equal if and only if their canonical JSON texts are equal', () => {
   const pairs = values.flatMap((one) => values.map((other) => [one, other] as const));
   const wrong = pairs.filter(
     ([one, other]) => isSameJson(one, other) !== (canonicalJson(one) === canonicalJson(other)),

@@ -22,7 +22,7 @@ const fields = fc.record({
   kind: fc.constantFrom('Message' as const, 'Carrier' as const, 'Note' as const, 'Record' as const),
 });
 
-describe('task ids', () => {
+describe("the task ids that encode a workflow's run, step and attempt", () => {
   test('decode to the parts from which they were encoded', () => {
     fc.assert(
       fc.property(fields, (given) => {
@@ -32,7 +32,7 @@ describe('task ids', () => {
     );
   });
 
-  test('have the shape of a UUID of version 8 and the variant of RFC 9562', () => {
+  test('are valid version 8 UUIDs according to RFC 9562', () => {
     fc.assert(
       fc.property(fields, (given) => {
         expect(encodeTaskId(given)).toMatch(/^[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/);
@@ -57,11 +57,11 @@ describe('task ids', () => {
   test.each([
     { why: "Celery's own uuid4", id: '8c1d6c4e-6f3e-4a8b-9a50-2f36ff2a7c11' },
     { why: 'no uuid at all', id: 'mine' },
-  ])('from other sources do not decode: $why', ({ id }) => {
+  ])('are told apart from other ids, which do not decode: $why', ({ id }) => {
     expect(decodeTaskId(id)).toBeUndefined();
   });
 
-  test('name their run by the first 48 bits of its UID, and its shard by the first byte', () => {
+  test("identify their run by the first 48 bits of its UID, whose first byte gives the run's shard", () => {
     const run48 = run48Of('f3a0b1c2-d3e4-4f00-8000-000000000000');
     expect(run48).toBe('f3a0b1c2d3e4');
     expect(shardOf(run48)).toBe(0xf3);

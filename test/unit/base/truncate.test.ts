@@ -8,6 +8,6 @@ test.each([
   { text: 'abc🎶', most: 4, want: 'abc' },
   { text: '🎶🎶🎶', most: 4, want: '🎶🎶' },
   { text: '', most: 4, want: '' },
-])('$text cut to $most characters is $want', ({ text, most, want }) => {
+])('truncating text never splits an emoji: $text cut to $most characters is $want', ({ text, most, want }) => {
   expect(truncateText(text, most)).toBe(want);
 });

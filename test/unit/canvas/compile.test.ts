@@ -26,8 +26,8 @@ function inputText({ index, input }: PlanStep): string {
   return input.from === 'Step' ? `${index} from ${input.step}` : `${index} from the header of ${input.chord}`;
 }
 
-describe('normalise', () => {
-  test('a bare task gets its defaults in the plan, and the stored spec is unchanged', () => {
+describe('normalising a Workflow spec', () => {
+  test('fills in the defaults of a task that has only a name', () => {
     expect(normalise({ task: 'add' })).toEqual({
       root: {
         kind: 'Task',
@@ -43,7 +43,7 @@ describe('normalise', () => {
     });
   });
 
-  test('arguments keep the text of their numbers and the order of their keys', () => {
+  test('keeps the spelling of numbers and the order of keys in arguments', () => {
     const spec = parseJson('{"task":"t","args":[1.0,[2e3],-0],"kwargs":{"z":1.50,"a":12345678901234567890}}');
     expect(normalise(spec as WorkflowSpec).root).toMatchObject({
       args: ['1.0', '[2e3]', '-0'],
@@ -51,7 +51,7 @@ describe('normalise', () => {
     });
   });
 
-  test('handlers and finally are tasks with defaults of their own', () => {
+  test('gives callbacks and `finally` tasks their own defaults', () => {
     const spec = { task: 'a', queue: 'gpu', link: [t('b', { immutable: true })], finally: [t('c', { args: [1] })] };
     expect(normalise(spec)).toMatchObject({
       root: { queue: 'gpu', link: [{ task: 'b', immutable: true, args: [] }], linkError: [] },
@@ -60,8 +60,8 @@ describe('normalise', () => {
   });
 });
 
-describe('the steps of a plan', () => {
-  test('are numbered in the order element, members, link, linkError, finally', () => {
+describe('the steps of a compiled workflow', () => {
+  test('are numbered in this order: a step, its children, its `link`, its `linkError`, and last the `finally` tasks', () => {
     const spec = {
       chain: [
         { group: [t('a', { link: [t('al')], linkError: [t('ae')] }), t('b')], link: [t('gl')] },
@@ -102,7 +102,7 @@ describe('the steps of a plan', () => {
   });
 });
 
-describe('the input of a step', () => {
+describe('the workflow compiler', () => {
   test.each<{ why: string; spec: WorkflowSpec; want: string[] }>([
     { why: 'nothing into the root', spec: t('a'), want: ['0 from nothing'] },
     {
@@ -128,10 +128,10 @@ describe('the input of a step', () => {
       spec: { group: [t('a')], link: [t('l')], linkError: [t('e')], finally: [t('f')] },
       want: ['0 from nothing', '1 from nothing', '2 from 0', '3 from the failure of 0', '4 from nothing'],
     },
-  ])('is planned to pass $why', ({ spec, want }) => expect(inputs(spec)).toEqual(want));
+  ])('gives each step the right input: it passes $why', ({ spec, want }) => expect(inputs(spec)).toEqual(want));
 });
 
-describe('the result of a step is kept', () => {
+describe("a compiled workflow keeps a task's result only if something needs it", () => {
   const si = { immutable: true };
   test.each<{ why: string; spec: WorkflowSpec; want: string[] }>([
     { why: 'as the final result', spec: t('a'), want: ['a'] },
@@ -167,7 +167,7 @@ describe('the result of a step is kept', () => {
       spec: { chain: [t('a', { link: [t('l', si)], linkError: [t('e')] }), t('z', si)], finally: [t('f')] },
       want: ['z'],
     },
-  ])('$why', ({ spec, want }) => {
+  ])('the result is kept $why', ({ spec, want }) => {
     const kept = plan(spec).steps.flatMap((step) => (step.kind === 'Task' && step.isValueNeeded ? [step.task] : []));
     expect(kept).toEqual(want);
   });

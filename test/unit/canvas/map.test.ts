@@ -6,8 +6,8 @@ import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 const planOfSpec = (spec: unknown) => planOf(normalise(parseJson(JSON.stringify(spec)) as WorkflowSpec));
 
-describe('a map in the plan', () => {
-  test("numbers the steps and handlers of an item after the map, and the map's own handlers last", () => {
+describe('a map in a compiled workflow', () => {
+  test("is numbered before the steps and errbacks that run for each item, and the workflow's own callbacks come last", () => {
     const spec = {
       chain: [
         { map: { each: { chain: [{ task: 'a', linkError: [{ task: 'ea' }] }, { task: 'b' }] }, over: [1] } },
@@ -31,7 +31,7 @@ describe('a map in the plan', () => {
     expect(plan.steps[5]).toMatchObject({ input: { from: 'Step', step: 3 } });
   });
 
-  test('makes a bare task its own element, so that maps of a task and of a chain are numbered alike', () => {
+  test('gets a separate child step for a single task, so that maps of a task and of a chain are numbered alike', () => {
     const plan = planOfSpec({ map: { task: 'a', args: [1], queue: 'q', over: [1, 2] } });
     expect(plan.steps).toMatchObject([
       { kind: 'Map', each: 1, width: 1 },
@@ -46,13 +46,13 @@ describe('a map in the plan', () => {
       map: { task: 'm', over: [1] },
       want: false,
     },
-  ])('$why', ({ map, want }) => {
+  ])('depends on the previous step only for its list: it $why', ({ map, want }) => {
     expect(planOfSpec({ chain: [{ task: 'a' }, { map }] }).steps[1]?.isValueNeeded).toBe(want);
   });
 });
 
-describe('named results', () => {
-  test("mark the named element's result as needed, down to the tasks that produce it", () => {
+describe('compiling references to the results of earlier steps', () => {
+  test("marks the referenced group's result as needed, along with the results of its tasks", () => {
     const spec = {
       chain: [
         { group: [{ task: 'a' }, { task: 'b' }], name: 'both' },
@@ -76,13 +76,13 @@ describe('named results', () => {
       json: '{"a": [1.50, {"$result": "x"}], "b": {"c": {"$result": "y"}, "d": {}}}',
       want: ['{"a":[1.50,', { name: 'x' }, '],"b":{"c":', { name: 'y' }, ',"d":{}}}'],
     },
-  ])('an argument $why', ({ json, want }) => {
+  ])("changes only the references in a task's arguments: an argument $why", ({ json, want }) => {
     expect(argumentText(parseJson(json))).toEqual(want);
   });
 });
 
-describe('the options of a step', () => {
-  test('are converted to milliseconds in the plan, with the defaults of retry filled in', () => {
+describe('the options of a workflow step', () => {
+  test('are compiled with durations in milliseconds, and with the defaults of `retry` filled in', () => {
     const spec = {
       task: 'a',
       priority: 3,
@@ -111,12 +111,12 @@ describe('the options of a step', () => {
     });
   });
 
-  test('are also read from numbers that keep their original text', () => {
+  test('accept whole numbers that are written as decimals, such as `priority: 3.0`', () => {
     const spec = parseJson('{"task":"a","priority":3.0,"retry":{"maxRetries":2.0}}') as WorkflowSpec;
     expect(planOf(normalise(spec)).steps[0]).toMatchObject({ priority: 3, retry: { maxRetries: 2 } });
   });
 
-  test('keep an absolute eta or expires as an absolute time', () => {
+  test('keep an absolute `eta` or `expires` as an absolute time', () => {
     const at = '2027-01-31T08:00:00Z';
     expect(planOfSpec({ task: 'a', eta: at, expires: at }).steps[0]).toMatchObject({
       etaMs: Date.parse(at),

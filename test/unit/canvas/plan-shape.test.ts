@@ -10,7 +10,7 @@ const task = (name: string) => ({ task: `shop.tasks.${name}` });
 const [fetch, resize, notify] = [task('fetch'), task('resize'), task('notify')];
 const planFor = (spec: object) => planOf(normalise(spec));
 
-describe('the shape of a run', () => {
+describe("the one-line outline of a workflow's tasks", () => {
   test.each([
     [{ chain: [fetch, resize, notify] }, 'fetch → resize → notify'],
     [{ chain: [fetch, { group: [resize, resize, resize] }, notify] }, 'fetch → [resize] → notify'],
@@ -26,7 +26,7 @@ describe('the shape of a run', () => {
     [{ chain: [fetch, notify], retry: { maxRetries: 2 } }, 'fetch → notify'],
     [{ chain: [{ task: 'a.sync' }, { task: 'b.sync' }] }, 'a.sync → b.sync'],
     [{ chain: [{ task: 'red\u001b[31m\nline' }] }, 'red line'],
-  ])('of %j is %s', (spec, shape) => {
+  ])('shows their order and grouping: %j gives %s', (spec, shape) => {
     expect(planShapeOf(planFor(spec)).shape).toBe(shape);
   });
 
@@ -37,13 +37,13 @@ describe('the shape of a run', () => {
     expect(tasks).toHaveLength(30);
   });
 
-  test('comes with the full names of all tasks, also those of handlers', () => {
+  test('comes with a list of the full names of all tasks, including errbacks', () => {
     const { tasks } = planShapeOf(planFor({ chain: [fetch, fetch], linkError: [notify] }));
     expect(tasks).toEqual([fetch.task, notify.task]);
   });
 });
 
-describe('the position of a step in a sent canvas', () => {
+describe('the readable position (such as "step 2, 1st member") of a step in a Celery client\'s canvas', () => {
   const header = [resize, { chain: [resize, { ...notify, linkError: [notify, notify] }] }];
   const body = { chord: { header: [resize], body: notify } };
   const spec = {
@@ -61,7 +61,7 @@ describe('the position of a step in a sent canvas', () => {
     ['spec.chain[2].map', 'step 5'],
     ['spec.chain[3].map.each.chain[1]', 'step 6, each item, step 2'],
     ['spec.chain[9]', undefined],
-  ])('at %s is %s, for the operator and for readers', (path, position) => {
+  ])('is the same whether computed from the compiled workflow or from its spec: %s is %s', (path, position) => {
     expect(positionsInPlan(sent)(path)).toBe(position);
     expect(positionsInSpec({ ...spec, celeryCanvas: 'packed' })(path)).toBe(position);
   });
@@ -71,7 +71,7 @@ describe('the position of a step in a sent canvas', () => {
     expect(positionOf('spec.chain[0].group[11]')).toBe('12th member');
   });
 
-  test('replaces the path in a message, but not for a Workflow that was written as YAML', () => {
+  test('replaces the spec path in a failure message, except for a Workflow that was written as YAML', () => {
     const failure = { step: 3, path: 'spec.chain[1].chord.header[0]', ...resize, type: 'OSError', message: 'full' };
     expect([sent, planFor(spec)].map((plan) => describeStepFailure(failure, positionsInPlan(plan)))).toEqual([
       'task shop.tasks.resize (step 2, 1st member) failed with OSError: full',

@@ -38,15 +38,18 @@ test.each([
     spec: { map: { ...each, over: [1, 2, 3], chunk: 2 } },
     want: ['each'],
   },
-])('the operator has to read these results for $why: $want', ({ spec, want }) => {
-  const parsed = parseWorkflowSpec(spec);
-  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
-  const plan = planOf(normalise(parsed.value));
-  const names = [...tasksReadByOperator(plan)]
-    .toSorted((one, other) => one - other)
-    .map((index) => {
-      const step = plan.steps[index];
-      return step?.kind === 'Task' ? step.task : '';
-    });
-  expect(names).toEqual(want);
-});
+])(
+  "the operator reads a task's result itself only if the workflow's control flow needs it: for $why, it reads $want",
+  ({ spec, want }) => {
+    const parsed = parseWorkflowSpec(spec);
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
+    const plan = planOf(normalise(parsed.value));
+    const names = [...tasksReadByOperator(plan)]
+      .toSorted((one, other) => one - other)
+      .map((index) => {
+        const step = plan.steps[index];
+        return step?.kind === 'Task' ? step.task : '';
+      });
+    expect(names).toEqual(want);
+  },
+);

@@ -10,7 +10,7 @@ function alike(spec: object): readonly number[] {
   return routingRepresentativesOf(planOf(normalise(parsed.value)));
 }
 
-test('tasks with the same name share a route, whatever their arguments', () => {
+test('workflow tasks with the same name share one queue routing decision, whatever their arguments', () => {
   expect(alike({ group: [{ task: 'a' }, { task: 'a', args: [1] }, { task: 'b' }, { task: 'a' }] })).toEqual([
     -1, 1, 1, 3, 1,
   ]);
@@ -20,10 +20,10 @@ test.each([
   ['queue', { queue: 'other' }],
   ['priority', { priority: 3 }],
   ['queue of retries', { retry: { escalateTo: 'other' } }],
-])('a task with another %s has a separate route', (_what, fields) => {
+])('workflow tasks with the same name are routed separately if their %s differs', (_what, fields) => {
   expect(alike({ group: [{ task: 'a' }, { task: 'a', ...fields }] })).toEqual([-1, 1, 2]);
 });
 
-test('a handler is routed separately from a member, because it also runs after a cancel', () => {
+test('a callback is routed separately from an ordinary step with the same task name, because callbacks also run after a cancel', () => {
   expect(alike({ task: 'a', link: [{ task: 'a' }, { task: 'a' }] })).toEqual([0, 1, 1]);
 });

@@ -10,7 +10,7 @@ test.each([
   { priority: 3, number: 6, list: 'q\x06\x166' },
   { priority: 0, number: 9, list: 'q\x06\x169' },
 ])(
-  'a priority of $priority is $number on Redis, and goes to the list of its priority step',
+  "Arpeggio's priority $priority becomes Celery's priority $number on Redis, and selects the matching priority list",
   ({ priority, number, list }) => {
     expect(celeryPriority(priority)).toBe(number);
     expect(queueKey('q', celeryPriority(priority))).toBe(list);

@@ -26,7 +26,7 @@ function asPublished(body: object): string {
 
 const everybody = { destination: null, pattern: null, matcher: null };
 
-describe('a remote control request', () => {
+describe('a Celery remote control request', () => {
   test('from a Python client is decoded', () => {
     const body = {
       method: 'ping',
@@ -83,7 +83,7 @@ describe('a remote control request', () => {
       nodename: 'gpu@a',
       want: false,
     },
-  ])("is matched against a worker's name: $why", ({ body, nodename, want }) => {
+  ])('applies to a worker according to its destination or pattern: $why', ({ body, nodename, want }) => {
     const request = decodeControlRequest(asPublished({ method: 'ping', arguments: {}, ...body }));
     expect(request.ok && isAddressedTo(nodename, request.value)).toBe(want);
   });

@@ -9,14 +9,14 @@ test.each([
   { isForCelery: false, list: 'gpu:ours' },
   { isForCelery: true, list: "gpu:Celery's" },
 ])(
-  'a message in an outbox goes to the list that its queue has at the time of sending: $list',
+  'a message that was saved for later publishing goes to the Redis list that its queue uses at the time of sending: $list',
   ({ isForCelery, list }) => {
     const text = encodeOutboxEntry({ broker: 'arpeggio', queue: 'gpu', priority: 9, isForCelery }, 'm');
     expect(pushedMessage(decodeOutboxEntry(text), addressOf)).toEqual({ list, bell: 'a-arp:bell:gpu', message: 'm' });
   },
 );
 
-test('a message that version 0.1.0 left in an outbox goes to the list that this version chose', () => {
+test('an unsent message that version 0.1.0 saved for later publishing goes to the Redis list that 0.1.0 chose', () => {
   const text = '{"broker":"arpeggio","list":"a-gpu:3","bell":"a-arp:bell:gpu","message":"m"}';
   const pushed = { list: 'a-gpu:3', bell: 'a-arp:bell:gpu', message: 'm' };
   expect(pushedMessage(decodeOutboxEntry(text), addressOf)).toEqual(pushed);

@@ -12,19 +12,25 @@ test.each([
   ['kubectl scale keeps', { generation: 2 }, false],
   ['a default that an upgrade adds keeps', { digest: 'b' }, false],
   ['a recreated Deployment keeps', { restartedAt: '' }, false],
-])('%s the remote control commands of a pool', (_what, change, ends) => {
-  const before = { uid: 'uid', generation: 1, digest: 'a', restartedAt: 'monday' };
-  expect(endsCommands(formatRevision(before), formatRevision({ ...before, ...change }))).toBe(ends);
-});
+])(
+  'Celery remote control commands stay in effect for a WorkerPool until it is replaced, edited or restarted: %s them',
+  (_what, change, ends) => {
+    const before = { uid: 'uid', generation: 1, digest: 'a', restartedAt: 'monday' };
+    expect(endsCommands(formatRevision(before), formatRevision({ ...before, ...change }))).toBe(ends);
+  },
+);
 
 test.each([
   ['rate_limit', { task_name: 'add', rate_limit: '1/d' }],
   ['time_limit', { task_name: 'add', hard: '5' }],
   ['cancel_consumer', { queue: 5 }],
   ['shutdown', { queue: 'celery' }],
-])('the command %s with %j does not apply to later pods', (method, args) => {
-  expect(poolCommandOf({ ...revokeRequest([]), method, arguments: args })).toBeUndefined();
-});
+])(
+  "a remote control command that is invalid or not lasting is not replayed to a WorkerPool's later pods: %s with %j",
+  (method, args) => {
+    expect(poolCommandOf({ ...revokeRequest([]), method, arguments: args })).toBeUndefined();
+  },
+);
 
 const ready = (status: string, reason: string, message = '') => ({
   conditions: [{ type: 'Ready', status, reason, message }],
@@ -40,8 +46,11 @@ test.each([
     true,
   ],
   ['that was never reconciled is silent', {}, false],
-])('a remote control command to a pool %s', (_what, status, answers) => {
-  expect(
-    canWake({ metadata: { name: 'shop', namespace: 'shop' }, spec: { autoscaling: {} }, status } as WorkerPool),
-  ).toBe(answers);
-});
+])(
+  'a WorkerPool without workers answers Celery remote control only if it could start a pod: a pool %s',
+  (_what, status, answers) => {
+    expect(
+      canWake({ metadata: { name: 'shop', namespace: 'shop' }, spec: { autoscaling: {} }, status } as WorkerPool),
+    ).toBe(answers);
+  },
+);

@@ -60,6 +60,6 @@ test.each([
   },
   { why: 'another class at its end', type: 'ValueError', text: `${begin}KeyError: 'x'\n`, says: undefined },
   { why: "JavaScript's form", type: 'Error', text: 'Error: no\n    at run (/app/tasks.ts:7:9)', says: undefined },
-])('the message read from a traceback with $why is "$says"', ({ type, text, says }) => {
+])('the exception message is extracted from a Python traceback: with $why, it is "$says"', ({ type, text, says }) => {
   expect(messageFromTraceback(text, type)).toBe(says);
 });

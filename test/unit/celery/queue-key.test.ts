@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { possibleQueueKeys, queueKey, queueKeys, separatorIn } from '#core/celery/queue-key.ts';
 
-describe('the lists of a queue of an application that sets priority_steps and sep', () => {
+describe('the Redis lists of a queue whose Celery app sets `priority_steps` and `sep`', () => {
   const ten = { steps: [0, 1, 2, 3, 4, 5, 6, 7, 8, 9], separator: ':' };
   test.each([
     { lists: ten, priority: 0, list: 'q' },
@@ -24,6 +24,9 @@ test.each([
   { binding: 'other::celery', queue: 'celery', separator: undefined },
   { binding: 'celery:pattern:celery', queue: 'celery', separator: undefined },
   { binding: 'celery', queue: 'celery', separator: undefined },
-])('the binding $binding shows the separator $separator', ({ binding, queue, separator }) => {
-  expect(separatorIn(binding, queue)).toBe(separator);
-});
+])(
+  "an app's priority separator is detected from kombu's binding in Redis, if possible: $binding gives $separator",
+  ({ binding, queue, separator }) => {
+    expect(separatorIn(binding, queue)).toBe(separator);
+  },
+);

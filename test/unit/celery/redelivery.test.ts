@@ -46,7 +46,7 @@ const older = {
   },
 };
 
-describe('the redelivery of a message', () => {
+describe("the redelivery record in a task message's headers", () => {
   test.each<{ why: string; raw: string; want: Losses }>([
     { why: 'was never delivered', raw: sent(), want: { wasInterrupted: false, deaths: 0 } },
     { why: 'was held by workers that died', raw: died(died(sent())), want: { wasInterrupted: true, deaths: 2 } },
@@ -77,31 +77,33 @@ describe('the redelivery of a message', () => {
       raw: died(older.handedBack(died(sent()))),
       want: { wasInterrupted: true, deaths: 3 },
     },
-  ])('is counted correctly if the message $why', ({ raw, want }) => expect(lossesOf(decoded(raw))).toEqual(want));
+  ])('tells interruptions and worker deaths apart, for a message that $why', ({ raw, want }) =>
+    expect(lossesOf(decoded(raw))).toEqual(want),
+  );
 
-  test('counts deaths from zero after the task has retried itself', () => {
+  test('counts worker deaths from zero again after the task has retried itself', () => {
     const message = decoded(died(sent()));
     expect(lossesOf({ ...message, retries: 1, redelivered: false })).toEqual({ wasInterrupted: false, deaths: 0 });
     expect(lossesOf(decoded(died(sent({ arpeggio_deaths: '[0,2]' }, { retries: 1 }))))).toMatchObject({ deaths: 1 });
   });
 
-  test('counts as an interruption of unknown cause if another broker client marked it as redelivered', () => {
+  test('shows an interruption but no worker death if another broker client marked the message as redelivered', () => {
     const message = { headers: new Map(), retries: 0, redelivered: true };
     expect(lossesOf(message)).toEqual({ wasInterrupted: true, deaths: 0 });
   });
 
-  test('is also recorded in the form that older workers understand', () => {
+  test('is also written in the form that older workers understand', () => {
     expect(older.deliveries(stopped(stopped(sent())))).toBe(1);
     expect(older.deliveries(died(died(died(stopped(sent())))))).toBe(3);
     expect(older.deliveries(putBack(sent()))).toBe(0);
   });
 
-  test('is marked as kombu marks it, and keeps the values that only Python writes', () => {
+  test('sets `redelivered` as kombu does, and leaves Python-only JSON values such as NaN unchanged', () => {
     const back = decoded(stopped(sent({ 'x-odd': '[NaN, 1.0, 1e999]' })));
     expect(back).toMatchObject({ redelivered: true, argsText: '[1.0]' });
     expect(back.headers.get('x-odd')).toBe('[NaN, 1.0, 1e999]');
   });
 
-  test('is not recorded in text that is not a message', () =>
+  test('is not added to text that is not a task message', () =>
     expect(markLost('[]', { isDeath: true })).toBeUndefined());
 });

@@ -9,6 +9,9 @@ test.each([
   { prefix: 'team_', places: ['team_', 'team__', ''] },
   { prefix: 'team-', places: ['team-', 'team-_', ''] },
   { prefix: 'team.', places: ['team.', 'team._', ''] },
-])('with the prefix "$prefix", results are looked up under the key prefixes $places', ({ prefix, places }) => {
-  expect(resultKeyPrefixesOf(prefix)).toEqual(places);
-});
+])(
+  'Celery results are looked up under every key prefix that a configured prefix may produce: "$prefix" gives $places',
+  ({ prefix, places }) => {
+    expect(resultKeyPrefixesOf(prefix)).toEqual(places);
+  },
+);

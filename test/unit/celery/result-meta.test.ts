@@ -13,7 +13,7 @@ function decoded(text: string) {
   return result.value;
 }
 
-describe('a stored result', () => {
+describe('a Celery result in the result backend', () => {
   const usual = (value: string, more = '', id = 'x') =>
     `{"status": "SUCCESS", "result": ${value}, "traceback": null, "children": [], "date_done": "2026-01-02", ${more}"task_id": "${id}"}`;
   const values = ['null', '1.0', 'NaN', ' 1', '1 ', '', '[1', 'nul', '1, "status": "FAILURE"', usual('2'), '"é"'];
@@ -25,7 +25,7 @@ describe('a stored result', () => {
     '"worker": "w", ',
   ];
 
-  test.each(values)('in the usual form is decoded like any other: %s', (value) => {
+  test.each(values)('decodes the same on the fast path for the usual layout as with the full parser: %s', (value) => {
     const texts = [...more.map((each) => usual(value, each)), usual(value, '', '\\u00e9'), `${usual(value)}}`];
     // With a space in front, a text does not have the usual form.
     const [cut, parsed] = [texts, texts.map((text) => ` ${text}`)].map((all) =>
@@ -45,7 +45,7 @@ describe('a stored result', () => {
     { why: 'a list', message: '["kaput", 42.0]', text: '["kaput", 42.0]' },
     { why: "an old writer's string", message: '"kaput"', text: '["kaput"]' },
     { why: 'nothing', message: 'null', text: '[]' },
-  ])("gives an exception's arguments that were stored as $why", ({ message, text }) => {
+  ])("yields its exception's arguments as a list, when they were stored as $why", ({ message, text }) => {
     const found = decoded(
       `{"status": "FAILURE", "result": {"exc_type": "Boom", "exc_message": ${message}, "exc_module": "m"}}`,
     );
@@ -53,7 +53,7 @@ describe('a stored result', () => {
   });
 
   test.each(['', 'x', '[]', 'null', '{"result": 1}', '\0celery-compressed\0zlib\0x'])(
-    'is refused if it is %j',
+    'is rejected if it is not valid result JSON: %j',
     (text) => {
       expect(decodeResultMeta(text).ok).toBe(false);
     },
@@ -64,7 +64,9 @@ describe('a stored result', () => {
     { prefix: '{"status":"FAILURE","result":{"e', want: 'FAILURE' },
     { prefix: '{"result": 1, "status": "SUCCESS', want: undefined },
     { prefix: '{"status": "MY_VERY_LONG_STATE_O', want: undefined },
-  ])('that begins with $prefix has the state $want', ({ prefix, want }) => expect(statusOf(prefix)).toBe(want));
+  ])('has its state read from its first bytes, if they show it: $prefix gives $want', ({ prefix, want }) =>
+    expect(statusOf(prefix)).toBe(want),
+  );
 
   const end = '"traceback": null, "children": [], "date_done": "2026-11-21T10:00:00+00:00"';
   const begin = '{"status": "SUCCESS", "result": ';
@@ -85,15 +87,18 @@ describe('a stored result', () => {
     },
     { why: 'fields that only some write', text: `${begin}1, ${end}, "args": [1], "task_id": "t"}`, want: undefined },
     { why: 'another state', text: `{"status": "FAILURE", "result": 1, ${end}, "task_id": "t"}`, want: undefined },
-  ])('has its length computed from both ends of its metadata, with $why: $want', ({ text, want }) => {
-    expect(resultBytesOf(Buffer.byteLength(text), text.slice(0, 32), text.slice(-512))).toBe(want);
-  });
+  ])(
+    "has its value's size computed from only its first and last bytes, where possible: with $why, the size is $want",
+    ({ text, want }) => {
+      expect(resultBytesOf(Buffer.byteLength(text), text.slice(0, 32), text.slice(-512))).toBe(want);
+    },
+  );
 
   test.each([
     { text: '["kaput"]', want: 'kaput' },
     { text: '["kaput", 42]', want: 'kaput, 42' },
     { text: '[]', want: '' },
-  ])('with the exception arguments $text is displayed as $want', ({ text, want }) =>
+  ])("has its exception's arguments displayed as plain text: $text as $want", ({ text, want }) =>
     expect(formatExceptionArguments(text as JsonText)).toBe(want),
   );
 });

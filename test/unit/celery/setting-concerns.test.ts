@@ -5,9 +5,12 @@ test.for([
   { name: 'durable', ending: 'or change the app, which is the only fix for durable and auto_delete' },
   { name: 'auto_delete', ending: 'or change the app, which is the only fix for durable and auto_delete' },
   { name: 'x-max-priority', ending: 'or change the app' },
-])('the advice for a queue that differs in $name says whether only the app can change', ({ name, ending }) => {
-  const difference = `files (${name} is 'a' in the app and 'b' in RabbitMQ)`;
-  const message = describeUnsafeSettings({ QueueArgumentsDiffer: [difference] })[0]?.sentence ?? '';
-  expect(message.slice(-ending.length)).toBe(ending);
-  expect(breaksCalls({ reason: 'AcknowledgedEarly', message })).toBe(true);
-});
+])(
+  "when a queue's `$name` differs between the Celery app and RabbitMQ, the warning says whether changing the app is the only fix",
+  ({ name, ending }) => {
+    const difference = `files (${name} is 'a' in the app and 'b' in RabbitMQ)`;
+    const message = describeUnsafeSettings({ QueueArgumentsDiffer: [difference] })[0]?.sentence ?? '';
+    expect(message.slice(-ending.length)).toBe(ending);
+    expect(breaksCalls({ reason: 'AcknowledgedEarly', message })).toBe(true);
+  },
+);

@@ -34,15 +34,16 @@ function changed(change: (envelope: Partial<Envelope>) => unknown): string {
   return JSON.stringify(envelope);
 }
 
-describe('a task message', () => {
-  test('keeps the text of its numbers', () => expect(decoded(encodeTaskMessage(draft)).argsText).toBe(draft.argsText));
+describe('a Celery task message that Arpeggio encodes', () => {
+  test('keeps numbers in its arguments exactly as written', () =>
+    expect(decoded(encodeTaskMessage(draft)).argsText).toBe(draft.argsText));
 
-  test('keeps every character', () => {
+  test('keeps non-ASCII characters in its arguments', () => {
     const { kwargsText } = decoded(encodeTaskMessage(draft));
     expect(JSON.parse(kwargsText.replace('NaN', '0'))).toEqual({ name: 'größe \u{1f600}', nan: 0 });
   });
 
-  test('keeps the text of numbers in custom headers', () => {
+  test('keeps numbers in custom headers exactly as written', () => {
     const raw = encodeTaskMessage({ ...draft, headers: new Map([['x', '{"ratio": 1.0}' as JsonText]]) });
     expect(decoded(raw).headers.get('x')).toBe('{"ratio": 1.0}');
   });
@@ -53,7 +54,7 @@ describe('a task message', () => {
   });
 });
 
-describe('a message from another producer', () => {
+describe('a Celery task message from another producer', () => {
   test.each([
     {
       why: 'a body without base64',
@@ -66,7 +67,7 @@ describe('a message from another producer', () => {
     { why: 'only task and id as headers', raw: changed((m) => (m.headers = { task: 't', id: 'i' })) },
     { why: 'no properties but the encoding', raw: changed((m) => (m.properties = { body_encoding: 'base64' })) },
     { why: 'an eta with Z and fractions', raw: changed((m) => (m.headers!['eta'] = '2026-01-02T03:04:05.678Z')) },
-  ])('is decoded: $why', ({ raw }) => expect(decodeTaskMessage(raw).ok).toBe(true));
+  ])('is decoded even in an unusual but valid form: $why', ({ raw }) => expect(decodeTaskMessage(raw).ok).toBe(true));
 
   test.each([
     { why: 'no JSON', raw: 'hello', code: 'NotJson' },
@@ -112,13 +113,13 @@ describe('a message from another producer', () => {
       raw: changed((m) => (m.headers!['compression'] = 'application/x-gzip')),
       code: 'UnsupportedCompression',
     },
-  ])('is refused with an error code: $why', ({ raw, code }) => {
+  ])('is rejected with an error code if it is malformed or unsupported: $why', ({ raw, code }) => {
     expect(decodeTaskMessage(raw)).toMatchObject({ ok: false, error: { code } });
   });
 });
 
 test.for(['{"a":["b",true]}', '{"a":[1.0]}', '{"b":"x","1":"y"}', '{"a":{"b":{"c":1.50}}}'])(
-  'the header %s keeps its numbers and the order of its keys',
+  'a custom header of a task message keeps its number spelling and key order through encoding and decoding: %s',
   (text) => {
     const draft = { id: 'a', task: 'add', queue: 'q', deliveryTag: 't', argsText: '[]', kwargsText: '{}' };
     const raw = encodeTaskMessage({ ...draft, headers: new Map([['own', text]]) } as never);
@@ -130,8 +131,11 @@ test.for(['{"a":["b",true]}', '{"a":[1.0]}', '{"b":"x","1":"y"}', '{"a":{"b":{"c
 test.for([
   { argsText: '[1]', chain: ['{"task":"a"}', '{"task":"b"}'] },
   { argsText: '[1,{"callbacks":null,"errbacks":null,"chain":[2],"chord":null}]', chain: ['{"task":"a"}'] },
-])('the embedded chain is decoded separately from the arguments $argsText', ({ argsText, chain }) => {
-  const embed = { callbacks: [], errbacks: [], chain, chord: undefined };
-  const draft = { id: 'a', task: 'add', queue: 'q', deliveryTag: 't', argsText, kwargsText: '{}', embed };
-  expect(decoded(encodeTaskMessage(draft as never))).toMatchObject({ argsText, kwargsText: '{}', embed });
-});
+])(
+  "the chain embedded in a task message is decoded separately from the task's arguments, even look-alike ones: $argsText",
+  ({ argsText, chain }) => {
+    const embed = { callbacks: [], errbacks: [], chain, chord: undefined };
+    const draft = { id: 'a', task: 'add', queue: 'q', deliveryTag: 't', argsText, kwargsText: '{}', embed };
+    expect(decoded(encodeTaskMessage(draft as never))).toMatchObject({ argsText, kwargsText: '{}', embed });
+  },
+);

@@ -10,7 +10,7 @@ const msgpack = '\x86\xa6status\xa7STATE\xa6result\x03\xa9traceback\xc0';
 const yaml = 'children: []\ndate_done: null\nresult:\n  exc_message:\n  - SUCCESS is not\nstatus: STATE\ntask_id: t\n';
 const compressed = '\0celery-compressed\0application/x-bz2';
 
-describe('a result that cannot be read', () => {
+describe('a Celery result in a format that Arpeggio cannot read', () => {
   test.each([
     { how: 'pickle', text: pickle, says: "written as pickle: set result_serializer='json'" },
     { how: 'pickle of protocol 2', text: pickle2, says: "written as pickle: set result_serializer='json'" },
@@ -27,7 +27,9 @@ describe('a result that cannot be read', () => {
       text: '{"result": 1}',
       says: 'not a Celery result: it is invalid JSON, or has no',
     },
-  ])('is reported with its format: $how', ({ text, says }) => expect(explainUnreadableResult(text)).toContain(says));
+  ])('gives an error that names the format: $how', ({ text, says }) =>
+    expect(explainUnreadableResult(text)).toContain(says),
+  );
 
   test.each([pickle, pickle2, msgpack, yaml])('still shows whether its task has ended: %j', (text) => {
     const states = ['SUCCESS', 'FAILURE', 'REVOKED', 'STARTED', 'PROGRESS'];
@@ -35,5 +37,6 @@ describe('a result that cannot be read', () => {
     expect(ended).toEqual(['SUCCESS', 'FAILURE', 'REVOKED']);
   });
 
-  test('counts as final if its state cannot be seen', () => expect(isFinalResult(compressed)).toBe(true));
+  test("is treated as the task's final result if not even its state can be seen", () =>
+    expect(isFinalResult(compressed)).toBe(true));
 });

@@ -33,7 +33,7 @@ async function check(objects: readonly string[], { tasks = { a: {}, b: {} }, mis
   return { asked, said: findings.map((finding) => formatFinding(finding).replace(/^f:\d+:\d+: /, '')) };
 }
 
-test('check validates the same calls that the engine makes', async () => {
+test('`arpeggio check` predicts the same number of arguments for each task call as running the workflow passes', async () => {
   const text = workflow(`{
     chain: [
       { task: first, args: [1], name: one },
@@ -71,7 +71,7 @@ test('check validates the same calls that the engine makes', async () => {
   expect(asked.find(({ task }) => task === 'second')?.keywords).toEqual(['k', 'l']);
 });
 
-describe('arguments that are known only at run time', () => {
+describe('in `arpeggio check`, task arguments that are known only at run time', () => {
   const template = (steps: string, type = 'array') =>
     object('WorkflowTemplate', 't', `{ parameters: [{ name: p, type: ${type} }], ${steps} }`);
 
@@ -82,7 +82,7 @@ describe('arguments that are known only at run time', () => {
     ['items of a parameter', template('map: { task: a, unpack: true, over: { $parameter: p } }')],
     ['one item of a parameter', template('map: { task: a, unpack: true, over: [{ $parameter: p }] }')],
     ['args below each', template('map: { range: 1, each: { task: b, link: [{ task: a, args: { $parameter: p } }] } }')],
-  ])('are not checked: %s', async (_, text) => {
+  ])("are not checked against the task's signature: %s", async (_, text) => {
     expect((await check([text])).asked.filter(({ task }) => task === 'a')).toMatchObject([{ isOpen: true }]);
   });
 
@@ -118,11 +118,11 @@ test.each([
     { unknown: { keyword: 'sise', known: ['size'] } },
     'error: spec.kwargs: a(x) takes no keyword argument sise; did you mean size?',
   ],
-])("a call that does not match the task's signature is explained: %s", async (spec, misfit, said) => {
+])("`arpeggio check` explains a call that does not match the task's signature: %s", async (spec, misfit, said) => {
   expect((await check([workflow(spec)], { misfit })).said).toEqual([said]);
 });
 
-test('a missing task is an error, unless a module has it or it has a queue of its own', async () => {
+test('`arpeggio check` reports a task that neither the Celery app nor a module has as an error, or as a warning if the step names a queue', async () => {
   const steps =
     '[{ task: shop.add }, { task: add, queue: q }, { task: xyz }, { task: far, queue: q }, { task: typed }]';
   const text = object('CronWorkflow', 'c', `{ every: 1h, workflow: { group: ${steps} } }`);
@@ -136,7 +136,7 @@ test('a missing task is an error, unless a module has it or it has a queue of it
   ]);
 });
 
-describe('the queue of each task is checked', () => {
+describe('`arpeggio check` verifies the queue of each task', () => {
   const queue = (name: string, spec = '{}') => object('TaskQueue', name, spec);
   const pool = object('WorkerPool', 'p', '{ queues: [default], image: i }');
   const plain = workflow('{ task: a }');
@@ -155,7 +155,7 @@ describe('the queue of each task is checked', () => {
     ],
     ['an unknown queue name', [workflow('{ task: a, queue: gpu }'), queue('default')], 'uses queue "gpu"'],
     ['escalateTo', [workflow('{ task: a, retry: { escalateTo: big } }'), queue('default')], 'queue "big"'],
-  ])('against the queues and pools in the files: %s', async (_, objects, said) => {
+  ])('against the TaskQueues and WorkerPools in the given files: %s', async (_, objects, said) => {
     expect((await check(objects)).said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
   });
 
@@ -164,13 +164,13 @@ describe('the queue of each task is checked', () => {
     [{ queue: 'gpu' }, queue('q', '{ queueName: gpu, routes: [a] }'), 0],
     [{ queue: 'celery', isDefault: true }, queue('default'), 0],
     [{ queue: 'gpu', doubt: 'the router reads the arguments' }, queue('default'), 0],
-  ])("against the app's own route %j", async (a, text, count) => {
+  ])("against the Celery app's own route for the task: %j", async (a, text, count) => {
     const { said } = await check([plain, text], { tasks: { a } });
     expect(said).toEqual(Array(count).fill(expect.stringContaining('the app sends a to its queue gpu')));
   });
 });
 
-describe('a task that a unique rule names', () => {
+describe("in `arpeggio check`, a task named in a TaskQueue's `unique` (deduplication) setting", () => {
   const queue = (name: string, task: string) => object('TaskQueue', name, `{ unique: [{ task: ${task} }] }`);
   const tasks = { 'shop.reindex': { queue: 'search' }, 'shop.mail': { queue: 'x', doubt: 'the router reads' } };
 
@@ -222,7 +222,7 @@ test.each([
     '{ canvases: {}, perKey: { key: task } }',
     /spec: perKey and unique cannot be combined with canvases; set them on the queues/,
   ],
-])('a TaskQueue with %s is refused', (spec, said) => {
+])('`arpeggio check` rejects a TaskQueue with an invalid `perKey` or `unique` setting: %s', (spec, said) => {
   const { manifests } = parseManifests({ name: 'f', text: object('TaskQueue', 'q', spec) });
   expect(checkManifests(manifests).findings.map(formatFinding)).toEqual([expect.stringMatching(said)]);
 });

@@ -16,7 +16,7 @@ function check(text: string, known?: readonly string[]): readonly string[] {
 const object = (kind: string, spec: string, name = 'x'): string =>
   `apiVersion: arpeggio.dev/v1alpha1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec:\n${spec.replaceAll(/^/gm, '  ')}\n`;
 
-test('check warns of an exception whose subclasses a Celery worker would not report', () => {
+test('`arpeggio check` warns if `retry.for` names an exception whose subclasses a Celery worker would not report', () => {
   const retries = (name: string): string => object('Workflow', `chain:\n  - { task: pay, retry: { for: [${name}] } }`);
   expect(check(retries('CardError'))).toEqual([
     expect.stringContaining('f.yaml:6:35: warning: spec.chain[0].retry.for[0]: a Celery worker reports') as string,
@@ -26,7 +26,7 @@ test('check warns of an exception whose subclasses a Celery worker would not rep
     expect(check(retries(name))).toEqual([]);
 });
 
-test('a pool whose queue is missing among the given TaskQueues gets a warning', () => {
+test("`arpeggio check` warns if a WorkerPool's queue is missing from the given TaskQueues", () => {
   const pool = object('WorkerPool', 'queues: [cpu]');
   const withQueue = (name: string) => check(`${pool}---\n${object('TaskQueue', '{}', name)}`);
   expect([check(pool), withQueue('cpu')]).toEqual([[], []]);
@@ -34,17 +34,17 @@ test('a pool whose queue is missing among the given TaskQueues gets a warning', 
   expect(withQueue('gpu').join()).toContain('correct the name');
 });
 
-test('a pool may follow a Deployment instead of naming an image, but not one of its own name', () => {
+test("a WorkerPool may refer to a Deployment with `workloadRef` instead of naming an image, but not to a Deployment with the pool's own name", () => {
   const spec = 'queues: [cpu]\nruntime: Celery\ncelery: { app: shop }\nworkloadRef: { name: shop }';
   expect(check(object('WorkerPool', spec, 'pool'))).toEqual([]);
   expect(check(object('WorkerPool', spec, 'shop')).join()).toContain("must differ from the pool's name");
 });
 
-test('maxReplicas 0 is refused with a pointer to paused', () => {
+test('`arpeggio check` rejects `maxReplicas: 0` in a WorkerPool, and suggests `spec.paused` instead', () => {
   expect(check(object('WorkerPool', 'queues: [cpu]\nautoscaling: { maxReplicas: 0 }')).join()).toContain('spec.paused');
 });
 
-describe('check reports the line, field, value and remedy', () => {
+describe('`arpeggio check` reports the line, field, value and remedy', () => {
   test.each([
     [
       'chian: []',
@@ -73,7 +73,7 @@ describe('check reports the line, field, value and remedy', () => {
   });
 });
 
-test('check warns of a Workflow that would be cancelled as soon as it is created', () => {
+test('`arpeggio check` warns of a Workflow that would be cancelled as soon as it is created', () => {
   const born = (more: string): readonly string[] => check(object('Workflow', `task: a\ncancel: true${more}`));
   expect(born('')).toEqual([expect.stringMatching(/warning: spec\.cancel: .* before its first task; set it to false/)]);
   expect(born('\nretryFailed: 1')).toEqual([
@@ -82,7 +82,7 @@ test('check warns of a Workflow that would be cancelled as soon as it is created
   expect(check(object('Workflow', 'task: a\ncancel: false\nretryFailed: 1'))).toEqual([]);
 });
 
-describe('the apiVersion, kind and metadata of an object', () => {
+describe('in `arpeggio check`, the apiVersion, kind and metadata of an object', () => {
   test.each([
     [
       'apiVersion: v1\nkind: Workflow\nmetadata: {name: a}\nspec: {task: a}',
@@ -106,7 +106,7 @@ describe('the apiVersion, kind and metadata of an object', () => {
       'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: {name: a}\nspec: {task: a}\nstats: {}',
       '5:1: error: stats: unknown field; did you mean status?',
     ],
-  ])('are reported as invalid in %j', (text, said) => {
+  ])('are reported if they are invalid: %j', (text, said) => {
     expect(check(text).join('\n')).toContain(said);
   });
 
@@ -128,7 +128,7 @@ describe('the apiVersion, kind and metadata of an object', () => {
   });
 });
 
-describe('TaskQueues and WorkerPools', () => {
+describe('when `arpeggio check` reads TaskQueues and WorkerPools', () => {
   test.each([
     ['TaskQueue', 'route: [a]', 'f.yaml:5:3: error: spec.route: unknown field; did you mean routes?'],
     ['TaskQueue', 'routes: a', 'f.yaml:5:3: error: spec.routes: must be a list (got "a")'],
@@ -187,7 +187,7 @@ describe('TaskQueues and WorkerPools', () => {
       'queues: [a]\nimage: x\nautoscaling: { maxReplica: 3 }',
       'error: spec.autoscaling.maxReplica: unknown field; did you mean maxReplicas?',
     ],
-  ])('a %s with %j is reported as invalid', (kind, spec, said) => {
+  ])('an invalid field is reported: a %s with %j', (kind, spec, said) => {
     expect(check(object(kind, spec)).join('\n')).toContain(said);
   });
 
@@ -203,18 +203,18 @@ describe('TaskQueues and WorkerPools', () => {
     expect(check(`${object('TaskQueue', 'routes: [b]', 'one')}---\n${two}`)).toEqual([]);
   });
 
-  test('a key with an empty value counts as absent', () => {
+  test('a YAML key with an empty value is treated as absent', () => {
     const pool = object('WorkerPool', 'queues: [a]\nimage: x\nenv:\nautoscaling: { minReplicas: , maxReplicas: 3 }');
     expect(check(`${pool}---\n${object('TaskQueue', 'routes:', 'a')}`)).toEqual([]);
   });
 
-  test('a valid file has no findings', () => {
+  test('a valid file gets no errors or warnings', () => {
     const text = `${object('TaskQueue', 'routes: [a.*]')}---\n${object('WorkerPool', 'queues: [x]\nimage: i\nconcurrency: 2')}`;
     expect(check(text)).toEqual([]);
   });
 });
 
-describe('warnings', () => {
+describe('in the warnings of `arpeggio check`', () => {
   test('a float gets no warning if it stays the same number, or is declared as a float', () => {
     const parameters = '[{ name: v, type: float, default: 1.0 }, { name: w, type: number, default: 2.0 }]';
     const args = '[1e-5, { $float: 3.0 }, { $parameter: v }, { $parameter: w }]';
@@ -232,7 +232,7 @@ describe('warnings', () => {
       'f.yaml:6:13: warning: spec.kwargs.a: client-side kubectl apply drops fields whose value is null',
     ],
     ['args: [{ deep: [{ b: ~ }] }]', 'warning: spec.args[0].deep[0].b: client-side'],
-  ])('%s gets a warning that the cluster would change it', (line, said) => {
+  ])('a value that kubectl or the API server would change gets a warning: %s', (line, said) => {
     expect(check(object('Workflow', `task: a\n${line}`)).join('\n')).toContain(said);
   });
 
@@ -240,7 +240,7 @@ describe('warnings', () => {
     expect(check(object('Workflow', 'task: a\nargs: [null, 1, 0.5, 9007199254740993]'))).toEqual([]);
   });
 
-  test('a task that no module exports gets a warning if modules are given', () => {
+  test('a task that none of the `--tasks` modules exports gets a warning', () => {
     const text = object(
       'Workflow',
       'chain: [{ task: lod }, { map: { task: save } }, { task: load }]\nfinally: [{ task: tidy }]',
@@ -261,7 +261,10 @@ test.each([
   ['billing.send', 'shop.billing.send'],
   ['send_remindr', 'a_company.a_long_name_of_a_package.tasks.send_reminder'],
   ['subtract', undefined],
-])('the suggestion for the unknown task %s is %s', (written, meant) => {
-  const known = ['shop.tasks.add', 'mail.send', 'shop.billing.send'];
-  expect(nearestTask(written, [...known, 'a_company.a_long_name_of_a_package.tasks.send_reminder'])).toBe(meant);
-});
+])(
+  'an unknown task name gets the nearest known name as a suggestion, if one is close: %s gives %s',
+  (written, meant) => {
+    const known = ['shop.tasks.add', 'mail.send', 'shop.billing.send'];
+    expect(nearestTask(written, [...known, 'a_company.a_long_name_of_a_package.tasks.send_reminder'])).toBe(meant);
+  },
+);

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { parseCommand } from '#cli/parse-command.ts';
 import { usageOf } from '#cli/usage.ts';
 
-describe('the command line', () => {
-  test('parses run with all of its options', () => {
+describe('the `arpeggio` command line', () => {
+  test('parses `arpeggio run` with all of its options', () => {
     const words = 'run f.yaml -t a.ts --tasks b -n x -c 3 -o status -q --timeout 1h30m --no-color';
     expect(parseCommand(words.split(' '))).toEqual({
       does: 'Run',
@@ -17,7 +17,7 @@ describe('the command line', () => {
     });
   });
 
-  test('gives run its defaults if no option is set', () => {
+  test('gives `arpeggio run` its defaults if no option is set', () => {
     expect(parseCommand(['run', '-'])).toMatchObject({
       file: '-',
       tasks: [],
@@ -26,7 +26,7 @@ describe('the command line', () => {
     });
   });
 
-  test('accepts several files for check', () => {
+  test('accepts several files for `arpeggio check`', () => {
     expect(parseCommand(['check', 'a', 'b', '-g', 'mermaid'])).toMatchObject({
       files: ['a', 'b'],
       graph: 'mermaid',
@@ -43,7 +43,7 @@ describe('the command line', () => {
     [['from-celery', '-n', 'x', '-'], { does: 'FromCelery', file: '-', name: 'x' }],
     [['from-celery', '-h'], { does: 'Help', about: 'from-celery' }],
     [['--version'], { does: 'Version' }],
-  ])('parses the arguments %j', (argv, command) => {
+  ])('recognizes which command the arguments ask for: %j', (argv, command) => {
     expect(parseCommand(argv)).toEqual(command);
   });
 
@@ -68,7 +68,7 @@ describe('the command line', () => {
     [['from-celery', 'a', 'b'], 'takes one FILE and was given a, b'],
     [['from-celery', 'a', '--nam', 'x'], 'did you mean --name?'],
     [['check', 'a', '-g', 'dot'], '--graph is dot; give text, mermaid or none'],
-  ])('refuses %j with a remedy', (argv, message) => {
+  ])('rejects invalid arguments and says how to fix them: %j', (argv, message) => {
     expect(() => parseCommand(argv)).toThrow(message);
   });
 
@@ -80,7 +80,7 @@ describe('the command line', () => {
     { about: 'check', more: ['--tasks', '--graph', '--output', '--no-color'] },
     { about: 'init', more: ['--tasks', '--name', '--image', '--worker-image'] },
     { about: 'from-celery', more: ['--name', '--no-color'] },
-  ])('lists every option in the help of $about', ({ about, more }) => {
+  ])("lists the options of `arpeggio $about` in that command's help", ({ about, more }) => {
     for (const word of more) expect(usageOf(about)).toContain(word);
   });
 });

@@ -31,7 +31,7 @@ function statesOf(states: Readonly<Record<string, ShownState>>) {
   return new Map(Object.entries(states));
 }
 
-describe('the line display', () => {
+describe('the line-by-line progress output of `arpeggio run`', () => {
   test('prints each state change once, with its details', () => {
     const terminal = new FakeTerminal();
     let nowMs = 0;
@@ -77,7 +77,7 @@ describe('the line display', () => {
   });
 });
 
-describe('the tree display', () => {
+describe('the live progress tree of `arpeggio run`', () => {
   const see = () => ({
     status: { state: 'Running', progress: '1/2' },
     states: statesOf({
@@ -114,8 +114,8 @@ describe('the tree display', () => {
   });
 });
 
-describe('the text of the display', () => {
-  test("shows an element's state, its details from status, and its failure", () => {
+describe('the progress output of `arpeggio run`', () => {
+  test("shows a step's state, attempt and error from the run's status", () => {
     const shown = shownStates(statesOf({ spec: { state: 'Failed' }, 'spec.group[0]': { state: 'Failed' } }), {
       steps: [{ id: 1, path: 'spec.group[0]', task: 'a', state: 'Lost', attempt: 3 }],
       failures: [{ step: 1, path: 'spec.group[0]', task: 'a', type: 'WorkerLost', message: 'two\nlines' }],

@@ -31,8 +31,8 @@ const everything = {
   finally: [{ task: 'tidy' }],
 };
 
-describe('the tree of a graph', () => {
-  test('shows every kind of element, how it runs, and its handlers', () => {
+describe('a workflow drawn as a text tree', () => {
+  test('shows every kind of step with its options, callbacks and `finally` tasks', () => {
     expect(drawn(everything)).toBe(`chain
 ├─ load (loaded)  [queue=io, retry=5]
 ├─ group
@@ -50,19 +50,19 @@ describe('the tree of a graph', () => {
 └─ finally: tidy`);
   });
 
-  test('counts the elements that do not fit', () => {
+  test('ends with a count of the steps that do not fit', () => {
     const group = Array.from({ length: 100 }, () => ({ task: 't' }));
     expect(drawn({ group }, 2)).toBe('group\n├─ t\n├─ t\n└─ 98 more');
   });
 
-  test('prefers the more important elements, and keeps the order of the file', () => {
+  test('shows the more important steps when not all fit, in the order of the file', () => {
     const root = graphOf(specOf({ group: [{ task: 'a' }, { task: 'b' }, { task: 'c' }] }));
     const rows = treeRows(root, { maxChildren: 2, priorityOf: ({ label }) => (label === 'c' ? 1 : 0) });
     expect(rows.map(({ element }) => element?.label)).toEqual(['group', 'a', 'c', undefined]);
   });
 });
 
-describe('the graph in Mermaid', () => {
+describe('a workflow drawn as a Mermaid graph', () => {
   test('has an arrow for each dependency', () => {
     expect(
       renderMermaid(
@@ -82,7 +82,7 @@ describe('the graph in Mermaid', () => {
     );
   });
 
-  test('joins many-to-many dependencies at one point, and draws handlers separately', () => {
+  test('joins many-to-many dependencies at one point, and draws `finally` tasks with dotted arrows', () => {
     const pair = { group: [{ task: 'a' }, { task: 'b' }] };
     const text = renderMermaid(graphOf(specOf({ chain: [pair, pair], finally: [{ task: 'z' }] })));
     expect(text.match(/-->/g)).toHaveLength(4);
@@ -95,14 +95,14 @@ describe('the graph in Mermaid', () => {
     expect(text).toContain('s2["b  [when result == #quot;x]; end#quot;]"]');
   });
 
-  test('draws what every item of a map runs as a box', () => {
+  test('draws a box around the steps that a map runs for each item', () => {
     const text = renderMermaid(graphOf(specOf(everything)));
     expect(text).toContain('subgraph');
     expect(text).toContain('[["map save');
   });
 });
 
-test('a chain as errback is drawn with its steps', () => {
+test("a workflow's graph shows each step of an errback that is a chain", () => {
   const spec = { task: 'a', linkError: [{ chain: [{ task: 'undo' }, { task: 'tell' }] }] };
   expect(drawn(spec)).toMatch(/linkError: chain\n.*undo\n.*tell$/);
   expect(renderMermaid(graphOf(specOf(spec)))).toMatch(
@@ -110,7 +110,7 @@ test('a chain as errback is drawn with its steps', () => {
   );
 });
 
-test('dependsOn is named in the tree, and gives the arrows in Mermaid', () => {
+test("a workflow's graph shows `dependsOn` as text in the tree, and as arrows in Mermaid", () => {
   const group = [
     { task: 'j', dependsOn: ['a', 'b'] },
     { task: 't', name: 'a' },
@@ -128,7 +128,7 @@ test('dependsOn is named in the tree, and gives the arrows in Mermaid', () => {
   ]);
 });
 
-test('Mermaid draws a wait as a hexagon, a repeat with an arrow back, and a box around what retry covers', () => {
+test("a workflow's Mermaid graph draws a `wait` step as a hexagon, a `repeat` loop with an arrow back, and a box around what `retry` covers", () => {
   const repeat = { body: { chain: [{ task: 'draft' }, { wait: 'review' }] }, until: 'result', maxTimes: 5 };
   const spec = { chain: [{ repeat }, { chain: [{ task: 'publish' }], retry: { maxRetries: 2 } }] };
   expect(renderMermaid(graphOf(specOf(spec))).split(/\n */)).toEqual([

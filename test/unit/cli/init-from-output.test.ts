@@ -11,7 +11,7 @@ const withMetadata = (workload: object, metadata: object) => ({
   metadata: { ...fieldsOf(fieldsOf(workload)['metadata']), ...metadata },
 });
 
-test("Celery's option variables become fields, and cannot contradict them in the pool", async () => {
+test("`kubectl arpeggio init --from` turns a worker's CELERY_WORKER_* variables into WorkerPool fields, and keeps them from overriding those fields", async () => {
   const data = { CELERY_WORKER_EXCLUDE_QUEUES: 'video' };
   const env = envOf({ CELERY_WORKER_AUTOSCALE: '16,2', CELERY_WORKER_PREFETCH_MULTIPLIER: '8' });
   const worker = deployment({
@@ -27,12 +27,15 @@ test("Celery's option variables become fields, and cannot contradict them in the
 test.each([
   ['celery -A shop worker', 'new'],
   ['/start-celery-worker', 'old'],
-])('with BROKER_URL and CELERY_BROKER_URL, the connection of %s has the %s broker', async (script, host) => {
-  const env = envOf({ BROKER_URL: 'redis://new', CELERY_BROKER_URL: 'redis://old' });
-  expect((await converted(deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
-});
+])(
+  "`kubectl arpeggio init --from` chooses between BROKER_URL and CELERY_BROKER_URL by the worker's command: `%s` gets the %s broker",
+  async (script, host) => {
+    const env = envOf({ BROKER_URL: 'redis://new', CELERY_BROKER_URL: 'redis://old' });
+    expect((await converted(deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
+  },
+);
 
-test('the generated YAML contains no migration steps, and a typical worker leaves two decisions to the user', async () => {
+test('`kubectl arpeggio init --from` keeps migration instructions out of the YAML, and leaves two decisions to the user for a typical worker', async () => {
   const probe = { exec: { command: ['test', '-f', '/tmp/alive'] } };
   const lifecycle = { preStop: { sleep: { seconds: 1 } } };
   const { yaml, instructions } = await converted(
@@ -47,19 +50,22 @@ test('the generated YAML contains no migration steps, and a typical worker leave
 test.each([
   [{}, 'shop'],
   [{ namespace: 'staging' }, 'staging'],
-])('with the options %j, the objects and the steps are for the namespace %s', async (options, namespace) => {
-  const { yaml, instructions } = await convertedWith(options, withMetadata(deployment(), { namespace: 'shop' }));
-  expect(yaml.match(/(?<=namespace: ).*/g)).toEqual([namespace, namespace]);
-  expect(instructions).toContain(`--pool worker-pool -n ${namespace}`);
-});
+])(
+  "`kubectl arpeggio init --from` uses the worker's namespace unless another is given: options %j give %s",
+  async (options, namespace) => {
+    const { yaml, instructions } = await convertedWith(options, withMetadata(deployment(), { namespace: 'shop' }));
+    expect(yaml.match(/(?<=namespace: ).*/g)).toEqual([namespace, namespace]);
+    expect(instructions).toContain(`--pool worker-pool -n ${namespace}`);
+  },
+);
 
-test('a converted pool has the settings of one that is generated from an image', async () => {
+test('a WorkerPool that `kubectl arpeggio init` converts from a Deployment gets the same Celery defaults as one generated from an image', async () => {
   expect((await converted(deployment())).pool).toMatchObject({
     celery: { remoteControl: 'Pool', failOnStartupError: true },
   });
 });
 
-test('a pool that follows its Deployment has no pod fields, fits 30 lines, and leaves beat in the chart', async () => {
+test('`kubectl arpeggio init --follow` writes a short WorkerPool that takes its pod settings from the Deployment, and leaves Celery beat where it is', async () => {
   const container = {
     ...sh('cd /src && A=1 exec celery -A shop worker -l info -Ofair --max-tasks-per-child 9 --prefetch-multiplier 2'),
     env: envOf({ PASSWORD: 'hunter2', CELERY_WORKER_AUTOSCALE: '1,4' }),
@@ -90,7 +96,7 @@ test('a pool that follows its Deployment has no pod fields, fits 30 lines, and l
   expect(instructions).not.toMatch(/scale deployment\/clock|credentials/);
 });
 
-test('a following pool takes over a beat that would stop with the worker', async () => {
+test('`kubectl arpeggio init --follow` explains how to move Celery beat into the WorkerPool if beat would stop with the old worker', async () => {
   const { text } = await convertedWith({ follow: true }, deployment(sh('celery -A shop worker -B')));
   expect(text).toMatch(/worker --replicas=0.*uncomment beat[^]*beat: \{\}/);
 });
@@ -102,21 +108,27 @@ test.each<[RegExp, object]>([
     /user 1000.*lacks the hostPath logs/,
     deployment(mounted, { volumes: [{ name: 'logs', hostPath: { path: '/l' } }] }),
   ],
-])('with --follow, init leaves the user a decision that matches %s', async (says, workload) => {
-  expect((await convertedWith({ follow: true }, workload)).text).toMatch(new RegExp(`CHOOSE: [^]*${says.source}`));
-});
+])(
+  '`kubectl arpeggio init --follow` asks the user to decide about a workload that a WorkerPool cannot use as it is: %s',
+  async (says, workload) => {
+    expect((await convertedWith({ follow: true }, workload)).text).toMatch(new RegExp(`CHOOSE: [^]*${says.source}`));
+  },
+);
 
 test.each([
   ['Helm', { labels: { 'app.kubernetes.io/managed-by': 'Helm' } }],
   ['Argo CD', { annotations: { 'argocd.argoproj.io/tracking-id': 'shop' } }],
   ['Flux', { labels: { 'kustomize.toolkit.fluxcd.io/name': 'shop' } }],
   [undefined, {}],
-])('init suggests --follow instead of a copy if a tool owns the Deployment: %s', async (owner, metadata) => {
-  const { instructions } = await converted(withMetadata(deployment(), metadata));
-  expect(/- (.*) manages deployment\/worker.*--follow/.exec(instructions)?.[1]).toBe(owner);
-});
+])(
+  '`kubectl arpeggio init --from` suggests `--follow` instead of a copy if a tool such as Helm manages the Deployment: %s',
+  async (owner, metadata) => {
+    const { instructions } = await converted(withMetadata(deployment(), metadata));
+    expect(/- (.*) manages deployment\/worker.*--follow/.exec(instructions)?.[1]).toBe(owner);
+  },
+);
 
-test('a workload without a sign of Celery gets a pool only if the user names it', async () => {
+test('`kubectl arpeggio init --from` converts a workload with no sign of Celery to a WorkerPool only if the user names it', async () => {
   const env = envOf({ CELERY_BROKER_URL: 'redis://redis' });
   const workloads = [
     deployment({ ...image, image: 'calls:1', env }, {}, 'calls-worker'),
@@ -131,7 +143,7 @@ test('a workload without a sign of Celery gets a pool only if the user names it'
   expect(named.yaml.match(/(?<=^ {2}image: ).*/gm)).toEqual(['"speech:1"', '"mail:1"']);
 });
 
-test('a beat is offered in the pool that has its image and its variables', async () => {
+test("`kubectl arpeggio init --from` offers to run Celery beat in the WorkerPool that has beat's image and environment variables", async () => {
   const part = (name: string, words: string, tag: string, database: string) =>
     deployment({ ...sh(`celery -A shop ${words}`), image: tag, env: envOf({ DATABASE: database }) }, {}, name);
   const { instructions } = await converted(
@@ -148,12 +160,17 @@ test('a beat is offered in the pool that has its image and its variables', async
 test.each([
   { type: 'rabbitmq', metadata: { queueName: 'calls' } },
   { type: 'redis', metadata: { listName: 'calls\u0006\u00163' } },
-])("a worker whose command names no queue serves that of KEDA's $type trigger", async (trigger) => {
-  const scaler = object('ScaledObject', 'size', { spec: { scaleTargetRef: { name: 'worker' }, triggers: [trigger] } });
-  const { pool, text } = await converted(deployment(), scaler);
-  expect(pool['queues']).toEqual(['calls']);
-  expect(text).toMatch(/1\. If deployment\/worker has no pod.*paused-replicas=1 .*kubectl exec/);
-});
+])(
+  "`kubectl arpeggio init --from` takes the queue from KEDA's $type trigger if the worker's command names no queue",
+  async (trigger) => {
+    const scaler = object('ScaledObject', 'size', {
+      spec: { scaleTargetRef: { name: 'worker' }, triggers: [trigger] },
+    });
+    const { pool, text } = await converted(deployment(), scaler);
+    expect(pool['queues']).toEqual(['calls']);
+    expect(text).toMatch(/1\. If deployment\/worker has no pod.*paused-replicas=1 .*kubectl exec/);
+  },
+);
 
 test.each([
   [
@@ -166,18 +183,21 @@ test.each([
   [{ podSelector: { matchExpressions: [{ key: 'app', operator: 'Exists' }] } }, true],
   [{ podSelector: {} }, false],
   [{ podSelector: { matchLabels: { app: 'db' } } }, false],
-])('a NetworkPolicy is named if it selects the old pods and not the new ones: %j', async (spec, isNamed) => {
-  const { yaml } = await converted(deployment(), object('NetworkPolicy', 'only-ours', { spec }));
-  expect(yaml.includes('CHOOSE: the NetworkPolicy only-ours')).toBe(isNamed);
-});
+])(
+  '`kubectl arpeggio init --from` points out a NetworkPolicy only if it selects the old worker pods and not the new pods: %j',
+  async (spec, isNamed) => {
+    const { yaml } = await converted(deployment(), object('NetworkPolicy', 'only-ours', { spec }));
+    expect(yaml.includes('CHOOSE: the NetworkPolicy only-ours')).toBe(isNamed);
+  },
+);
 
-test('a worker with a volume in its home keeps its HOME', async () => {
+test('`kubectl arpeggio init --from` keeps HOME for a worker that has a volume mounted in its home directory', async () => {
   const volumeMounts = [{ name: 'models', mountPath: '/home/app/.cache' }];
   const { pool } = await converted(deployment({ volumeMounts }, { volumes: [{ name: 'models' }] }));
   expect(fieldsOf(pool['celery'])['keep']).toContain('Home');
 });
 
-test('the steps for an Argo Rollout use only commands that kubectl has for it', async () => {
+test('the migration instructions of `kubectl arpeggio init --from` for an Argo Rollout use only kubectl commands that work on a Rollout', async () => {
   const { instructions } = await converted({ ...deployment(), kind: 'Rollout' });
   expect(instructions).not.toMatch(/rollout status|exec rollout/);
   expect(instructions).toContain("wait --for='jsonpath={.status.readyReplicas}' --timeout=10m rollout/worker");
@@ -186,12 +206,15 @@ test('the steps for an Argo Rollout use only commands that kubectl has for it', 
 test.each([
   ['echo redis://redis', 0],
   ['false', 1],
-])('the connection is created only if its URLs could be read: %s', async (exec, failures) => {
-  const [command] = /^ {4}\([^]*?^ +\)$/m.exec((await converted(deployment())).instructions)!;
-  const kubectl = `kubectl() { if [ $1 = exec ]; then ${exec}; else echo "$@"; fi; }`;
-  const { status, stdout } = spawnSync('bash', ['-c', `${kubectl}\n${command}`], { encoding: 'utf8' });
-  expect([status, stdout.includes('--from-literal=broker=redis://redis ')]).toEqual([failures, failures === 0]);
-});
+])(
+  'the migration script of `kubectl arpeggio init --from` creates the connection Secret only if it could read the broker URLs: %s',
+  async (exec, failures) => {
+    const [command] = /^ {4}\([^]*?^ +\)$/m.exec((await converted(deployment())).instructions)!;
+    const kubectl = `kubectl() { if [ $1 = exec ]; then ${exec}; else echo "$@"; fi; }`;
+    const { status, stdout } = spawnSync('bash', ['-c', `${kubectl}\n${command}`], { encoding: 'utf8' });
+    expect([status, stdout.includes('--from-literal=broker=redis://redis ')]).toEqual([failures, failures === 0]);
+  },
+);
 
 test.each<[string, object, object[], string]>([
   [
@@ -207,8 +230,11 @@ test.each<[string, object, object[], string]>([
     'deployment/clock cannot be scaled to zero',
   ],
   ['that a script starts', sh('/start-worker -B -Q mail'), [], 'Remove --beat from deployment/clock'],
-])('the steps do not stop a beat together with a worker %s that gets no pool', async (_where, beat, others, says) => {
-  const { text } = await convertedWith({ worker: ['worker'] }, deployment(), deployment(beat, { others }, 'clock'));
-  expect(text).not.toContain('scale deployment/clock');
-  expect(text).toContain(says);
-});
+])(
+  'the migration instructions of `kubectl arpeggio init --from` do not stop a beat Deployment that also has an unconverted worker %s',
+  async (_where, beat, others, says) => {
+    const { text } = await convertedWith({ worker: ['worker'] }, deployment(), deployment(beat, { others }, 'clock'));
+    expect(text).not.toContain('scale deployment/clock');
+    expect(text).toContain(says);
+  },
+);

@@ -10,7 +10,7 @@ test.each([
   ['/bin/celery-exporter', ['main']],
   ['/bin/worker-exporter', ['main']],
 ])(
-  'a script that starts another program beside its worker gets a pool, and that program alone none: %s',
+  '`kubectl arpeggio init --from` converts a script that starts a worker and another program, but not that program alone: %s',
   async (script, names) => {
     const other = deployment({ command: [script], args: [], image: 'shop:2', env }, {}, 'jobs');
     const { yaml } = await convertedWith({ follow: true }, deployment({}, {}, 'main'), other);
@@ -23,7 +23,7 @@ test.each([
   ['/start-worker', [], true],
   ['/start', envOf({ ROLE: 'worker' }), true],
 ])(
-  'beside an explicit worker with the same image, the command or role, not the name, decides whether %s is a worker',
+  "`kubectl arpeggio init --from` decides by command or role, not by name, whether another Deployment of a worker's image is a worker: %s",
   async (script, own, isWorker) => {
     const other = deployment({ ...sh(script), env: own }, {}, 'worker-events');
     const { yaml, instructions } = await convertedWith({ follow: true }, deployment(), other);
@@ -35,14 +35,17 @@ test.each([
 test.each([
   ['True', true],
   ['False', false],
-])("a script's variables give the queues, and with %s whether its worker runs beat", async (value, hasBeat) => {
-  const own = envOf({ CELERY_APP: 'shop', CELERY_WORKER_QUEUE: 'mail,video', CELERY_WORKER_BEAT_ENABLED: value });
-  const { pool, text } = await convertedWith({ follow: true }, deployment({ ...sh('/start-worker'), env: own }));
-  expect(pool['queues']).toEqual(['mail', 'video']);
-  expect(text.includes('Uncomment beat')).toBe(hasBeat);
-});
+])(
+  "`kubectl arpeggio init --from` reads a scripted worker's queues, and whether it runs beat, from its environment variables (beat enabled: %s)",
+  async (value, hasBeat) => {
+    const own = envOf({ CELERY_APP: 'shop', CELERY_WORKER_QUEUE: 'mail,video', CELERY_WORKER_BEAT_ENABLED: value });
+    const { pool, text } = await convertedWith({ follow: true }, deployment({ ...sh('/start-worker'), env: own }));
+    expect(pool['queues']).toEqual(['mail', 'video']);
+    expect(text.includes('Uncomment beat')).toBe(hasBeat);
+  },
+);
 
-test('a placeholder for a value that the file does not show names the command that asks the running worker', async () => {
+test("when a manifest does not show a worker's setting, `kubectl arpeggio init --from` names the command that asks the running worker instead", async () => {
   const { text } = await converted(deployment(sh('/start-celery')));
   expect(text).toContain('With a running worker, --from deployment/worker asks it instead.');
 });
@@ -52,9 +55,12 @@ test.each([
   ['bulk-mail@%n', '/tmp/bulkmail.alive', false],
   ['mail@%h', '/tmp/email.alive', true],
   ['worker@%h', '/tmp/worker_heartbeat', true],
-])("a copy leaves out a probe that depends on the worker's name: %s, %s", async (name, file, isKept) => {
-  const readinessProbe = { exec: { command: ['test', '-f', file] } };
-  const { pool, text } = await converted(deployment({ ...sh(`celery -A shop worker -n ${name}`), readinessProbe }));
-  expect('readinessProbe' in pool).toBe(isKept);
-  expect(text.includes('it has the name that --hostname gives')).toBe(!isKept);
-});
+])(
+  "`kubectl arpeggio init --from` drops a readiness probe only if it depends on the worker's name: name %s, probed file %s",
+  async (name, file, isKept) => {
+    const readinessProbe = { exec: { command: ['test', '-f', file] } };
+    const { pool, text } = await converted(deployment({ ...sh(`celery -A shop worker -n ${name}`), readinessProbe }));
+    expect('readinessProbe' in pool).toBe(isKept);
+    expect(text.includes('it has the name that --hostname gives')).toBe(!isKept);
+  },
+);

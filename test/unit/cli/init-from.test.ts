@@ -47,13 +47,16 @@ test.each<[string, object]>([
   ['bash start.sh -Q mail -c 4', { queues: ['mail'], concurrency: 4 }],
   ['bash -eo pipefail -c "celery -A shop worker -c 4"', { concurrency: 4 }],
   ['/start.sh -Q mail', { queues: ['mail'], celery: { app: 'CHOOSE' } }],
-])('the pool gets the options of the worker command %s', async (script, fields) => {
-  const data = { APP: 'shop', QUEUES: 'x,y', EXTRA: '-P threads', CELERY_BROKER_URL: 'redis://redis' };
-  const worker = deployment({ ...sh(script), envFrom: [{ configMapRef: { name: 'env' } }] });
-  expect((await converted(worker, object('ConfigMap', 'env', { data }))).pool).toMatchObject(fields);
-});
+])(
+  "`kubectl arpeggio init --from` turns the options of a worker's command into WorkerPool fields: %s",
+  async (script, fields) => {
+    const data = { APP: 'shop', QUEUES: 'x,y', EXTRA: '-P threads', CELERY_BROKER_URL: 'redis://redis' };
+    const worker = deployment({ ...sh(script), envFrom: [{ configMapRef: { name: 'env' } }] });
+    expect((await converted(worker, object('ConfigMap', 'env', { data }))).pool).toMatchObject(fields);
+  },
+);
 
-test('the pool gets the pod settings of the existing worker', async () => {
+test('`kubectl arpeggio init --from` copies the pod settings of the existing worker to the WorkerPool', async () => {
   const same = {
     serviceAccountName: 'shop',
     nodeSelector: { disk: 'ssd' },
@@ -127,9 +130,12 @@ test.each<[RegExp, object, Record<string, unknown>?]>([
     {},
     { others: [{ name: 'site', image: 'shop:1', ports: [{ containerPort: 80 }] }] },
   ],
-])('init writes a comment that matches %s', async (says, container, pod) => {
-  expect((await converted(deployment(container, pod))).text).toMatch(says);
-});
+])(
+  "`kubectl arpeggio init --from` writes a comment about a worker setting that needs the user's attention: %s",
+  async (says, container, pod) => {
+    expect((await converted(deployment(container, pod))).text).toMatch(says);
+  },
+);
 
 test.each<[string, object, Record<string, unknown>?]>([
   ['the broker', { env: envOf({ CELERY_BROKER_URL: 'amqp://shop:hunter2@mq' }) }],
@@ -159,11 +165,11 @@ test.each<[string, object, Record<string, unknown>?]>([
       ],
     },
   ],
-])('a password in %s is not printed', async (_where, container, pod) => {
+])('`kubectl arpeggio init --from` does not print a password that appears in %s', async (_where, container, pod) => {
   expect((await converted(deployment(container, pod))).text).not.toContain('hunter2');
 });
 
-test('only literal credentials move to a Secret', async () => {
+test('`kubectl arpeggio init --from` moves only environment variables with literal credentials to a Secret', async () => {
   const plain = envOf({ DB: 'pg://a:$(PASSWORD)@db', KEYCLOAK: 'http://auth:8080/x', TOKEN_FILE: '/t' });
   const { pool, text } = await converted(deployment({ env: [...envOf({ PASSWORD: 'p' }), ...plain] }));
   expect(pool['env']).toEqual([
@@ -177,7 +183,7 @@ test.each([
   ['HorizontalPodAutoscaler', { maxReplicas: 7 }, 1, /--replicas=0.*switch back.*--replicas=1/],
   ['ScaledObject', { maxReplicaCount: 7 }, 0, /paused-replicas=0.*switch back.*paused-replicas-/],
 ])(
-  'a %s gives the pool its replica range, and appears in the migration steps',
+  "`kubectl arpeggio init --from` takes the WorkerPool's replica range from a %s, and covers that autoscaler in the migration instructions",
   async (kind, range, minReplicas, steps) => {
     const { pool, text } = await converted(
       deployment(),
@@ -188,7 +194,7 @@ test.each([
   },
 );
 
-test('beat is commented out, and one beat stops before the other starts', async () => {
+test('`kubectl arpeggio init --from` leaves beat commented out in the WorkerPool, and says to stop the old beat before starting the new one', async () => {
   const { pool, text } = await converted(deployment(), deployment(sh('celery -A shop beat -S django'), {}, 'clock'));
   expect(pool).not.toHaveProperty('celery.beat');
   expect(text).toMatch(
@@ -196,7 +202,7 @@ test('beat is commented out, and one beat stops before the other starts', async 
   );
 });
 
-test('a beat that is stopped, or sends to another broker, is not taken over', async () => {
+test('`kubectl arpeggio init --from` does not migrate a Celery beat that is scaled to zero or uses another broker', async () => {
   const [env, beat] = [envOf({ CELERY_BROKER_URL: 'redis://a' }), sh('celery -A shop beat')];
   const stopped = deployment(beat, {}, 'stopped');
   Object.assign(fieldsOf(fieldsOf(stopped)['spec']), { replicas: 0 });
@@ -207,13 +213,16 @@ test('a beat that is stopped, or sends to another broker, is not taken over', as
 test.each([
   ['shop.celery:app', true],
   ['shop.apps.beat', false],
-])('a pool of the app shop takes over the beat of the app %s: %s', async (app, isTakenOver) => {
-  const { text } = await converted(deployment(), deployment(sh(`celery -A ${app} beat`), {}, 'clock'));
-  expect(text.includes('clock --replicas=0')).toBe(isTakenOver);
-  expect(text.includes('Keep the beat of deployment/clock: its --app differs')).toBe(!isTakenOver);
-});
+])(
+  "`kubectl arpeggio init --from` migrates a Celery beat only if it runs the worker's app, `shop`: beat of %s, migrated: %s",
+  async (app, isTakenOver) => {
+    const { text } = await converted(deployment(), deployment(sh(`celery -A ${app} beat`), {}, 'clock'));
+    expect(text.includes('clock --replicas=0')).toBe(isTakenOver);
+    expect(text.includes('Keep the beat of deployment/clock: its --app differs')).toBe(!isTakenOver);
+  },
+);
 
-test('workers whose broker is not known share a connection only within an app', async () => {
+test('`kubectl arpeggio init --from` lets workers with an unknown broker share a connection Secret only if they run the same app', async () => {
   const { specs, text } = await converted(
     deployment(),
     deployment(sh('celery -A shop.heavy worker'), {}, 'heavy'),
@@ -228,7 +237,7 @@ test('workers whose broker is not known share a connection only within an app', 
   expect(text).toMatch(/URLs of deployment\/blog.*find_app\("blog"\).*generic arpeggio-2 /);
 });
 
-test('the steps wait for old pods by their labels only if no other workload has those', async () => {
+test('the migration instructions of `kubectl arpeggio init --from` wait for old pods by label only if no other workload has the same labels', async () => {
   const twin = { ...deployment(sh('gunicorn shop')), metadata: { name: 'site' } };
   const wait = "pod -l 'app=worker,";
   expect((await converted(deployment())).text).toContain(wait);
@@ -237,12 +246,12 @@ test('the steps wait for old pods by their labels only if no other workload has 
   expect(text).not.toContain(wait);
 });
 
-test('a repeated YAML key takes its last value, as in Helm', async () => {
+test('`kubectl arpeggio init --from` takes the last value of a repeated YAML key, as Helm does', async () => {
   const text = JSON.stringify(deployment()).replace('"image":', '"image":"shop:0","image":');
   expect((await convertText(`---\n${text}`)).manifests).toContain('image: "shop:1"');
 });
 
-test('workers share a TaskQueue only on the same broker, and none is overwritten', async () => {
+test('`kubectl arpeggio init --from` lets workers share a TaskQueue only on the same broker, and overwrites no existing TaskQueue', async () => {
   const on = (broker: string, name: string) => deployment({ env: envOf({ CELERY_BROKER_URL: broker }) }, {}, name);
   const { specs } = await converted(
     on('redis://a', 'one'),
@@ -267,7 +276,7 @@ test.each<[RegExp, unknown, object?]>([
   [/name of an existing Deployment/, deployment(), { name: 'worker' }],
   [/--worker mail: .* has only deployment\/worker/, deployment(), { worker: ['mail'] }],
   [/leave out --apply/, deployment(), { apply: true }],
-])('bad input is refused with %s', async (says, content, options) => {
+])('`kubectl arpeggio init --from` rejects bad input with an explanation: %s', async (says, content, options) => {
   await expect(convertText(typeof content === 'string' ? content : JSON.stringify(content), options)).rejects.toThrow(
     says,
   );
@@ -277,12 +286,15 @@ test.each([
   [['sh', '-c', '. /env && celery -A shop.celery inspect ping']],
   [['celery', 'status', '--app', 'shop.celery']],
   [['python', '-c', 'from shop.celery import app; app.control.ping()']],
-])('the app that a script hides is taken from the probe %j', async (command) => {
-  const { pool } = await converted(deployment({ ...sh('/start-worker'), livenessProbe: { exec: { command } } }));
-  expect(pool).toMatchObject({ celery: { app: 'shop.celery' } });
-});
+])(
+  "`kubectl arpeggio init --from` finds the Celery app in the liveness probe if a script hides the worker's command: %j",
+  async (command) => {
+    const { pool } = await converted(deployment({ ...sh('/start-worker'), livenessProbe: { exec: { command } } }));
+    expect(pool).toMatchObject({ celery: { app: 'shop.celery' } });
+  },
+);
 
-test("an app's own variables give options only to a worker that a script starts", async () => {
+test('`kubectl arpeggio init --from` reads worker options from variables such as SHOP_CELERY_POOL_TYPE only if a script starts the worker', async () => {
   const env = envOf({
     SHOP_CELERY_POOL_TYPE: 'threads',
     SHOP_CELERY_WORKER_CONCURRENCY: '7',
@@ -295,7 +307,7 @@ test("an app's own variables give options only to a worker that a script starts"
   expect((await converted(deployment({ env }))).pool).toMatchObject({ concurrency: 2 });
 });
 
-test("an Airflow worker keeps Airflow's default queue", async () => {
+test("`kubectl arpeggio init --from` keeps Airflow's default queue for an Airflow worker", async () => {
   const { specs, pool } = await converted(deployment(sh('airflow celery worker')));
   expect([specs[0], pool['queues']]).toEqual([{ queueName: 'default' }, ['default']]);
 });
@@ -306,24 +318,33 @@ test.each([
     'CACHE refers to such a variable',
     { env: envOf({ CELERY_BROKER_URL: 'redis://redis', CACHE: '$(CELERY_BROKER_URL)' }) },
   ],
-])('init writes a comment that %s', async (comment, container) => {
-  expect((await converted(deployment(container))).text).toContain(`CHOOSE: ${comment}`);
-});
+])(
+  '`kubectl arpeggio init --from` marks an uncertain setting with a CHOOSE comment: %s',
+  async (comment, container) => {
+    expect((await converted(deployment(container))).text).toContain(`CHOOSE: ${comment}`);
+  },
+);
 
 test.each([
   [['/start-celery-worker'], true],
   [['sh', '-c', 'migrate; celery -A shop worker'], true],
   [['sh', '-c', 'migrate; exec celery -A shop worker'], false],
   [['celery', '-A', 'shop', 'worker'], false],
-])('the steps drain a worker that may miss SIGTERM before they stop it: %j, %s', async (command, drains) => {
-  const { text } = await converted(deployment({ command, args: [], env: envOf({ CELERY_APP: 'shop' }) }));
-  expect(/condition=Ready.*can-stop.*cancel_consumer.*--replicas=0/.test(text)).toBe(drains);
-});
+])(
+  'the migration instructions of `kubectl arpeggio init --from` drain a worker first only if it may miss SIGTERM: command %j, drained: %s',
+  async (command, drains) => {
+    const { text } = await converted(deployment({ command, args: [], env: envOf({ CELERY_APP: 'shop' }) }));
+    expect(/condition=Ready.*can-stop.*cancel_consumer.*--replicas=0/.test(text)).toBe(drains);
+  },
+);
 
 test.each([
   ['nvidia.com/gpu', true],
   ['amd.com/gpu', false],
-])('init decides from the resource %s whether to suggest a required GPU check', async (resource, isSuggested) => {
-  const { text } = await converted(deployment({ resources: { limits: { [resource]: 2 } } }));
-  expect(text.includes(`accelerator: { resource: ${resource}, count: 2, check: Require }`)).toBe(isSuggested);
-});
+])(
+  '`kubectl arpeggio init --from` suggests a required GPU check only for NVIDIA GPUs (resource: %s)',
+  async (resource, isSuggested) => {
+    const { text } = await converted(deployment({ resources: { limits: { [resource]: 2 } } }));
+    expect(text.includes(`accelerator: { resource: ${resource}, count: 2, check: Require }`)).toBe(isSuggested);
+  },
+);

@@ -55,8 +55,8 @@ function printed(app: Partial<AppDescription>, options: object = {}) {
   return { text, specs: Object.fromEntries(specs) as Record<string, unknown> };
 }
 
-describe('the output of init', () => {
-  test('keeps queues in their order of priority, and names the keys for priority lists', () => {
+describe('the YAML that `kubectl arpeggio init` generates for a Celery app', () => {
+  test("keeps the app's queues in priority order, and mentions the connection settings for its priority lists", () => {
     const wireFormat = { separator: ':', steps: [0, 1, 9, 10], queueOrder: 'priority' };
     const { text, specs } = printed({
       wireFormat,
@@ -70,7 +70,7 @@ describe('the output of init', () => {
     expect(printed({}).text).not.toContain('priorit');
   });
 
-  test('makes a pool consume broadcasts and discard results only if the app does', () => {
+  test('makes a WorkerPool consume broadcasts and discard results only if the app does', () => {
     expect(printed({ hasBroadcasts: true, resultStore: '' }).specs['shop']).toMatchObject({
       celery: { consumeBroadcasts: true, resultsWithoutBackend: 'Discard' },
     });
@@ -78,7 +78,7 @@ describe('the output of init', () => {
       expect(JSON.stringify(printed(app).specs)).not.toMatch(/consumeBroadcasts|resultsWithoutBackend/);
   });
 
-  test('sizes a pool for the celery-batches tasks that it serves', () => {
+  test("sizes a WorkerPool's prefetch and autoscaling for the celery-batches tasks that it serves", () => {
     const app = { batchSizes: { receipt: 32 }, settings: { OwnStrategy: ['receipt'] } };
     const { specs, text } = printed(app, { poolPerQueue: true });
     expect(specs['shop-mail']).toMatchObject({ prefetch: 64, autoscaling: { tasksPerSlot: 32 } });
@@ -88,7 +88,7 @@ describe('the output of init', () => {
     expect(printed(app).text).not.toContain('tasksPerSlot');
   });
 
-  test('suggests unique for a locked task in its queue, as a comment that can be turned on', () => {
+  test('suggests `unique` (deduplication), as a comment that can be enabled, for a task that uses a lock such as celery-once', () => {
     const lock = { keys: null, hasOwnKey: false, endsBeforeRun: false, isReadable: true, parameters: [] };
     const once = { ...lock, library: 'celery-once' as const };
     const { text, specs } = printed({
@@ -115,7 +115,7 @@ describe('the output of init', () => {
     ]);
   });
 
-  test('has a TaskQueue for each queue, and a pool with the options of the command', () => {
+  test('has a TaskQueue for each queue, and a WorkerPool with the options given on the command line', () => {
     const options = {
       connection: 'own',
       env: ['A=1', 'CELERY_BROKER_URL=x', 'A=b=c'],
@@ -150,11 +150,11 @@ describe('the output of init', () => {
     });
   });
 
-  test('starts no pod without work for an app that may need a GPU', () => {
+  test('omits `verifyTemplate`, which starts a trial pod, if the app may need a GPU', () => {
     expect(printed({ gpuModules: ['torch'] }).specs['shop']).not.toHaveProperty('verifyTemplate');
   });
 
-  test('lets a DataLoader start processes, and explains CUDA after a fork, only for PyTorch under prefork', () => {
+  test('allows child processes for DataLoader, and explains CUDA after a fork, only for PyTorch under prefork', () => {
     const { text, specs } = printed({ hasTorch: true });
     expect(specs['shop']).toMatchObject({ celery: { allowChildProcesses: true } });
     expect(text).toMatch(/re-initialize.*worker_pool_start_method/s);
@@ -162,7 +162,7 @@ describe('the output of init', () => {
       expect(printed(app).text).not.toContain('allowChildProcesses');
   });
 
-  test("names the Python of a virtualenv, and keeps the variable for the app's own result store", () => {
+  test("uses the Python of the app's virtualenv, and keeps CELERY_RESULT_BACKEND if the app has its own result backend", () => {
     const app = { virtualenvPython: '/venv/bin/python', resultStore: 'rpc' };
     expect(printed(app, { env: ['CELERY_RESULT_BACKEND=rpc://'] }).specs['shop']).toMatchObject({
       celery: { command: ['/venv/bin/python'] },
@@ -170,7 +170,7 @@ describe('the output of init', () => {
     });
   });
 
-  test("asks for the settings that only the current worker's command and the app's clients reveal", () => {
+  test("has comments that ask for settings that the app does not reveal, such as a `-P gevent` in the worker's command", () => {
     const comments = (app: Partial<AppDescription>) => printed(app).text.replaceAll(/\n *# /g, ' ');
     expect(comments({})).toMatch(/-P gevent.* set celery\.pool to that value/);
     expect(comments({ pool: 'gevent' })).not.toContain('-P gevent');
@@ -185,12 +185,12 @@ describe('the output of init', () => {
       says: 'The pool gevent cannot run them, so set celery.pool to asyncio, and raise',
     },
     { app: { wrappedCoroutineTasks: ['a'] }, says: 'in its own decorator or task class (a)' },
-  ])('suggests the pool asyncio: $says', ({ app, says }) => {
+  ])('suggests `celery.pool: asyncio` if the app has async tasks: $says', ({ app, says }) => {
     expect(printed(app).text.replaceAll(/\n *# /g, ' ')).toContain(says);
     expect(printed({}).text).not.toContain('asyncio');
   });
 
-  test('gives canvases another queue if the app has one of the usual name', () => {
+  test('picks another queue name for receiving canvases if the app already has a queue called `workflows`', () => {
     const { text, specs } = printed({ queues: [queue('site'), queue('workflows')] });
     expect([specs['workflows'], specs['arpeggio-workflows']]).toEqual([{}, { canvases: { workflowAfter: '10s' } }]);
     expect(text).toContain("install(app, queue='arpeggio-workflows')");
@@ -201,19 +201,19 @@ describe('the output of init', () => {
     { app: { hasDjangoBeat: true }, beat: { scheduler: 'django' } },
     { app: { hasDjangoBeat: true, beatScheduler: 'shop.beat:Scheduler' }, beat: {} },
     { app: { beatScheduler: 'redbeat.RedBeatScheduler' }, beat: undefined },
-  ])('enables beat only in the first pool, for an app with a schedule and $app', ({ app, beat }) => {
+  ])("enables Celery beat in at most the first WorkerPool, depending on the app's scheduler: $app", ({ app, beat }) => {
     const { specs } = printed({ hasSchedule: true, ...app }, { poolPerQueue: true });
     const beats = ['shop-mail', 'shop-default'].map((name) => fieldsOf(fieldsOf(specs[name])['celery'])['beat']);
     expect(beats).toEqual([beat, undefined]);
   });
 
-  test('serves every queue, however many there are', () => {
+  test('splits the queues over several WorkerPools if there are too many for one', () => {
     const queues = [queue('site'), ...Array.from({ length: 64 }, (_, at) => queue(`q_${at}`))];
     expect(printed({ queues }).specs['shop-2']).toMatchObject({ queues: ['q-63'] });
     expect(printed({}, { poolPerQueue: true }).specs['shop-mail']).toMatchObject({ queues: ['mail'] });
   });
 
-  test('keeps the arguments of a queue, and gives its dead letters no worker', () => {
+  test("keeps a queue's RabbitMQ arguments, and assigns no worker to its dead-letter queue", () => {
     const mail = queue('mail', { arguments: { 'x-max-priority': 5, 'x-dead-letter-exchange': 'failed' } });
     const { specs } = printed({ queues: [mail, queue('morgue', { exchanges: ['failed'] }), queue('site')] });
     expect(specs).toMatchObject({
@@ -251,7 +251,7 @@ describe('the output of init', () => {
       app: { keyPrefix: 'shop:' },
       says: 'the app has a global_keyprefix, so that Secret needs the key keyPrefix: shop:',
     },
-  ])('leaves a choice in a comment: $says', ({ app, says }) => {
+  ])('marks a decision for the user with a CHOOSE comment: $says', ({ app, says }) => {
     expect(printed(app).text).toContain(`# CHOOSE: ${says}`);
   });
 });
@@ -267,16 +267,16 @@ test.each([
     says: 'an invalid spec.runAsUser: pools never run as root (0). If the image has files',
   },
   { options: { timeout: 'soon' }, says: '--timeout soon is not a valid duration' },
-])('init refuses before it starts a pod: $says', ({ options, says }) => {
+])('`kubectl arpeggio init` rejects invalid options before it starts a pod: $says', ({ options, says }) => {
   expect(() => optionsOf(options)).toThrow(says);
 });
 
-test('the advice on an image that cannot be pulled covers a local cluster and a private registry', () => {
+test('when an image cannot be pulled, `kubectl arpeggio init` gives advice for both a local cluster and a private registry', () => {
   const says: unknown = expect.stringMatching(/local cluster.*--load-image.*private registry.*--image-pull-secret/);
   expect(inspectionResultOf({ waiting: { reason: 'ErrImagePull' } }, [])).toEqual({ is: 'Failed', says });
 });
 
-test('the advice on a refused file names the options of init', () => {
+test('when the app fails with a PermissionError, `kubectl arpeggio init` advises its own options instead of WorkerPool fields', () => {
   const ways = (user: string, volume: string) =>
     `PermissionError; pools never run as root: ${user} 7, or ${volume}/logs`;
   const message = `AppNotImportable: ${ways('set spec.runAsUser to', 'add an emptyDir to spec.volumes at ')}`;
@@ -287,7 +287,7 @@ test('the advice on a refused file names the options of init', () => {
 });
 
 test.each([true, false])(
-  "init gives the broker's address only to a pod that skips the image's ENTRYPOINT: %s",
+  "`kubectl arpeggio init` gives its inspection pod the broker's address only if the pod skips the image's ENTRYPOINT (uses it: %s)",
   (usesEntrypoint) => {
     const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
     const pod = buildInspectionPod(optionsOf({}), start, { name: 'ask' });
@@ -295,7 +295,7 @@ test.each([true, false])(
   },
 );
 
-test('init names the settings that a pool replaces or does not know, and a Celery version that is too new', () => {
+test('`kubectl arpeggio init` points out app settings that a WorkerPool replaces or does not know, and a Celery version that is too new', () => {
   expect(printed({}).text).not.toContain('NOTE');
   const settings = { SettingsReplaced: ['worker_pool'], SettingsUnknown: ['task_ack'], CeleryUntested: ['6.0.1'] };
   expect(printed({ settings }).text.match(/^# NOTE: .*/gm)).toEqual([
@@ -305,7 +305,7 @@ test('init names the settings that a pool replaces or does not know, and a Celer
   ]);
 });
 
-test('init lists a setting that the pool will report as unsafe first, with a remedy', () => {
+test('`kubectl arpeggio init` lists an unsafe app setting before its other notes, with a remedy', () => {
   const { text } = printed({ settings: { SettingsUnknown: ['task_ack'], JsonRefused: ['pickle'] } });
   expect(text.match(/^# NOTE: .*/gm)).toEqual([
     expect.stringMatching(/accept only pickle.* add 'json' to accept_content/),
@@ -313,7 +313,7 @@ test('init lists a setting that the pool will report as unsafe first, with a rem
   ]);
 });
 
-describe('init --apply', () => {
+describe('`kubectl arpeggio init --apply`', () => {
   /** The cluster has a TaskQueue `mail` with these labels. */
   async function applied(app: Partial<AppDescription>, labels: object) {
     const written: object[] = [];
@@ -329,7 +329,7 @@ describe('init --apply', () => {
     return { written, ...(await performed((call) => applyApp(call, found, optionsOf({})), { answer })) };
   }
 
-  test('starts no beat beside that of the app, and says so', async () => {
+  test('does not start a second Celery beat for an app with a schedule, and says so', async () => {
     const { code, err, written } = await applied({ hasSchedule: true }, { 'arpeggio.dev/init': 'shop' });
     expect(code).toBe(0);
     expect(written.at(-1)).toMatchObject({ kind: 'WorkerPool', metadata: { namespace: 'ml' } });
@@ -347,14 +347,17 @@ describe('init --apply', () => {
   test.each([
     ['redis', true],
     ['django-db', false],
-  ])('with results in %s, whether clients get result settings is %s', async (resultStore, isPrinted) => {
-    const { err } = await applied({ resultStore }, { 'arpeggio.dev/init': 'shop' });
-    expect(err).toContain('export CELERY_BROKER_URL');
-    for (const text of ['CELERY_RESULT_BACKEND', 'result_backend_transport_options', 'Celery 5.3'])
-      expect(err.includes(text), text).toBe(isPrinted);
-  });
+  ])(
+    'prints result backend settings for clients only if results are in Redis: backend %s, printed: %s',
+    async (resultStore, isPrinted) => {
+      const { err } = await applied({ resultStore }, { 'arpeggio.dev/init': 'shop' });
+      expect(err).toContain('export CELERY_BROKER_URL');
+      for (const text of ['CELERY_RESULT_BACKEND', 'result_backend_transport_options', 'Celery 5.3'])
+        expect(err.includes(text), text).toBe(isPrinted);
+    },
+  );
 
-  test('suggests a call that fits the signature of its task', async () => {
+  test("suggests a sample call that fits the task's signature", async () => {
     const sampleCall = { task: 'render', parameters: ['page', 'to'], args: [1], kwargs: { to: 'text' } };
     const { err } = await applied({ sampleCall }, { 'arpeggio.dev/init': 'shop' });
     expect(err).toContain('render requires page, to: replace the sample values with your own');
@@ -364,17 +367,20 @@ describe('init --apply', () => {
   test.each([
     ['NotFound', 2, /^nothing was applied: namespace ml has no connection .* with -n/],
     ['Forbidden', 0, /^$/],
-  ] as const)('begins only if the connection Secret may exist: %s', async (failure, wanted, says) => {
-    const answer = ({ path }: KubeRequest): object => {
-      if (path.endsWith('/ml/secrets/arpeggio')) throw new KubeError(failure, path);
-      return {};
-    };
-    const { code, err } = await performed((call) => assertCanApply(call, optionsOf({})).then(() => 0), { answer });
-    expect([code, err]).toEqual([wanted, expect.stringMatching(says)]);
-  });
+  ] as const)(
+    'stops if the connection Secret is known to be missing, but proceeds if it may not be read: %s',
+    async (failure, wanted, says) => {
+      const answer = ({ path }: KubeRequest): object => {
+        if (path.endsWith('/ml/secrets/arpeggio')) throw new KubeError(failure, path);
+        return {};
+      };
+      const { code, err } = await performed((call) => assertCanApply(call, optionsOf({})).then(() => 0), { answer });
+      expect([code, err]).toEqual([wanted, expect.stringMatching(says)]);
+    },
+  );
 
   test.each([{}, { 'arpeggio.dev/init': 'other-app' }])(
-    'writes nothing if a queue exists that init did not create for this app: %j',
+    'writes nothing if one of its TaskQueues exists and was not created by `init` for this app (labels: %j)',
     async (labels) => {
       const { code, err, written } = await applied({}, labels);
       expect([code, written]).toEqual([2, []]);

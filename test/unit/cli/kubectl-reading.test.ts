@@ -90,15 +90,15 @@ const read: readonly (readonly [what: string, text: string, json: string])[] = [
   ['braces that are no JSON', '{a: 1, b: 0777, }\n', '[{"a":1,"b":511}]'],
 ];
 
-describe('a file is read as kubectl reads it', () => {
-  test.each(read)('%s: %j', (_what, text, json) => {
+describe("the CLI's YAML parser", () => {
+  test.each(read)('reads a file to the same objects as kubectl does: %s: %j', (_what, text, json) => {
     const { manifests, findings } = parse(text);
     expect(findings.map(formatFinding)).toEqual([]);
     expect(canonicalJson(manifests.map(({ value }) => value))).toBe(canonicalJson(JSON.parse(json)));
   });
 });
 
-describe('YAML that kubectl refuses or silently drops', () => {
+describe('in the CLI, YAML that kubectl would reject or silently alter', () => {
   test.each([
     [
       'a: 1\n...\nb: 2\n',
@@ -121,7 +121,7 @@ describe('YAML that kubectl refuses or silently drops', () => {
     ['a: &x [*x]\n', '1:8: error: the alias *x is inside its own anchor &x'],
     ['a\0:\0', '1:2: error: the file is binary, or UTF-16 without a byte-order mark'],
     ['a: \u001b[0m\n', '1:4: error: the file contains the control character U+001B'],
-  ])('is reported in %j: %s', (text, said) => {
+  ])('is reported as an error if kubectl would reject or skip it: %j gives %s', (text, said) => {
     expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
 
@@ -129,13 +129,13 @@ describe('YAML that kubectl refuses or silently drops', () => {
     ['x: &x {a: 1}\nk:\n  a: 2\n  <<: *x\n', 'kubectl overwrites this a with the value from the merge key <<'],
     ['a: Z\uFFFDrich\n', 'save the file as UTF-8'],
     ['a: b\uFEFF\n', 'byte-order mark'],
-  ])('gets a warning in %j: %s', (text, said) => {
+  ])('gets a warning if a value may not be what its author meant: %j gives %s', (text, said) => {
     expect(parse(text).manifests.flatMap(({ changes }) => changes.map(({ message }) => message))).toEqual([
       expect.stringContaining(said),
     ]);
   });
 
-  test('is not reported if a merged field has the same value', () => {
+  test('is not reported if a merge key overwrites a field with the same value', () => {
     expect(parse('x: &x {a: 1}\nk:\n  a: 1\n  <<: *x\n').manifests[0]?.changes).toEqual([]);
   });
 });

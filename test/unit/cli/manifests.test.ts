@@ -8,8 +8,8 @@ import { positionIn } from '#cli/manifest/position.ts';
 const parse = (text: string) => parseManifests({ name: 'f.yaml', text });
 const valueIn = (text: string): string => stringifyJson(parse(text).manifests[0]?.value);
 
-describe('the objects of a file', () => {
-  test('are read one by one, so a broken one does not hide the others', () => {
+describe('the Kubernetes objects that the CLI reads from a file', () => {
+  test('are parsed one by one, so a broken object does not hide the others', () => {
     const { manifests, findings } = parse('kind: A\n---\n{[}\n---\nkind: B\n---\n# nothing\n');
     expect(manifests.map(({ kind }) => kind)).toEqual(['A', 'B']);
     expect(findings.map(formatFinding)).toEqual([expect.stringMatching(/^f\.yaml:3:\d+: error: invalid YAML: /)]);
@@ -21,7 +21,7 @@ describe('the objects of a file', () => {
     );
   });
 
-  test('may be JSON, whose numbers keep their text', () => {
+  test('may be JSON, whose large numbers keep all their digits', () => {
     expect(valueIn('{"a": [9007199254740993, 0.1, "1.0", true, null]}')).toBe(
       '{"a":[9007199254740993,0.1,"1.0",true,null]}',
     );
@@ -57,11 +57,11 @@ describe('the objects of a file', () => {
     ['a: .nan\n', '1:4: error: .nan is not a valid JSON number'],
     ['<<: 5\n', '<< requires an object'],
     ['a:\n\t- b\n', '2:1: error: invalid YAML: a tab is used for indentation; use spaces'],
-  ])('are refused in %j with %s', (text, said) => {
+  ])('are rejected with a line and column if the file is malformed: %j gives %s', (text, said) => {
     expect(parse(text).findings.map(formatFinding).join('\n')).toContain(said);
   });
 
-  test('do not grow without bound by aliases of aliases', () => {
+  test('are rejected if nested YAML aliases would expand without bound', () => {
     const lines = Array.from({ length: 12 }, (_, n) => `a${n + 1}: &a${n + 1} [${`*a${n},`.repeat(9)}]`);
     const { findings } = parse(`a0: &a0 [x]\n${lines.join('\n')}\n`);
     expect(findings[0]?.message).toContain('use fewer nested aliases');
@@ -71,12 +71,12 @@ describe('the objects of a file', () => {
     ['a long text', `a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(200)}]`],
     ['a long key', `a: &a {${'x'.repeat(1_000)}: 1}\nb: &b [${'*a,'.repeat(200)}]\nc: [${'*b,'.repeat(100)}]`],
     ['many documents', `a: &a ${'x'.repeat(100_000)}\nb: [${'*a,'.repeat(100)}]\n---\n`.repeat(2)],
-  ])('do not grow without bound by aliases of %s', (_, text) => {
+  ])('are rejected if YAML aliases make the file too large: %s', (_, text) => {
     expect(parse(text).findings[0]?.message).toContain('the file is too large after its YAML aliases are expanded');
   });
 });
 
-describe('the position of a field in a file', () => {
+describe('the line and column that the CLI reports for a field', () => {
   const text = 'spec:\n  chain:\n    - task: a\n      args: [1, {"odd key": 2}]\n';
   const { file, root } = parse(text).manifests[0]!;
 
@@ -86,7 +86,7 @@ describe('the position of a field in a file', () => {
     ['spec.chain[0].args[1]."odd key"', '4:18'],
     ['spec.chain[0].kwargs.x', '3:7'],
     ['spec.chain[7]', '2:3'],
-  ])('%s is found at %s, or where it would be if it is missing', (path, at) => {
+  ])('point to the field, or to its nearest parent if it is missing: %s is at %s', (path, at) => {
     const { line, column } = positionIn(file, findNode(root, parseFieldPath(path)).start);
     expect(`${line}:${column}`).toBe(at);
   });

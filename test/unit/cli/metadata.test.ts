@@ -13,7 +13,7 @@ test.each([
   ['{generateName: a-}'],
   ['{name: a, namespace: , labels: , annotations: , uid: x, resourceVersion: "5", creationTimestamp: }'],
   [`{name: a, labels: {a: ${'x'.repeat(63)}}}`],
-])('the metadata %s is accepted', (metadata) => {
+])('`arpeggio check` accepts valid object metadata: %s', (metadata) => {
   expect(messagesOf(metadata)).toEqual([]);
 });
 
@@ -35,6 +35,6 @@ test.each([
     'metadata.annotations.on-call: must be a string; put it in quotes (got yes)',
   ],
   ['text', 'metadata: must be an object'],
-])('the metadata %s is refused: %s', (metadata, said) => {
+])('`arpeggio check` rejects invalid object metadata: %s gives %s', (metadata, said) => {
   expect(messagesOf(metadata).join('\n')).toContain(said);
 });

@@ -38,11 +38,11 @@ test.each([
     conda,
   ],
   ['the PATH', undefined, { PATH: all.PATH }, onPath],
-])('the Python interpreter is chosen from: %s', (_why, python, env, program) => {
+])('the CLI picks the right Python interpreter for running tasks locally: %s', (_why, python, env, program) => {
   expect(splitTaskSources({ tasks: [], app: 'shop', python }, env).python?.program).toBe(program);
 });
 
-test('a folder stands for its tasks.py only if it has no module in TypeScript', () => {
+test('a folder given to `--tasks` selects its tasks.py only if it has no TypeScript task module', () => {
   const [alone, twin] = [made('alone/tasks.py'), made('twins/tasks.py')];
   made('twins/tasks.ts');
   const split = splitTaskSources({ tasks: [dirname(alone), dirname(twin), twin] }, all);
@@ -55,6 +55,9 @@ test.each([
   [{ tasks: [], app: 'shop', python: 'python9' }, '--python: there is no Python at python9'],
   [{ tasks: ['tasks.ts'], python: venv }, 'but no Python tasks were specified; add --app'],
   [{ tasks: [], app: 'shop' }, 'there is no python3 on PATH; activate'],
-])('the options %j are refused with a remedy', (options, said) => {
-  expect(() => splitTaskSources(options, { PATH: folder })).toThrow(said);
-});
+])(
+  'invalid `--app`, `--tasks` or `--python` options are rejected with advice on how to fix them: %j',
+  (options, said) => {
+    expect(() => splitTaskSources(options, { PATH: folder })).toThrow(said);
+  },
+);

@@ -16,7 +16,7 @@ function fileOf(bytes: number): string {
   return path;
 }
 
-test('a file of 8 MiB is read, and one byte more is refused', async () => {
+test('a workflow file of 8 MiB is read, and a file one byte larger is rejected', async () => {
   const most = 8 * 1024 * 1024;
   expect((await readSource(fileOf(most))).text.length).toBe(most);
   const large = fileOf(most + 1);
@@ -25,6 +25,6 @@ test('a file of 8 MiB is read, and one byte more is refused', async () => {
   await expect(runWorkflow('#'.repeat(most + 1), { tasks: {} })).rejects.toThrow('is larger than 8 MiB');
 });
 
-test('endless input of unknown size is refused', async () => {
+test('the CLI rejects an endless input file such as /dev/zero at the size limit', async () => {
   await expect(readSource('/dev/zero')).rejects.toThrow('/dev/zero is larger than 8 MiB');
 });

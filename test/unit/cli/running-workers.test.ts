@@ -31,7 +31,7 @@ function found(command: string[], ...processes: readonly (readonly [string, stri
   return findWorkers({ name: 'jobs', objects, selected: ['deployment/jobs'], running, notices: [] }, false);
 }
 
-test("options that a script hides are read from the running process, and the script's secrets are not printed", () => {
+test('`kubectl arpeggio init --from` reads options that a start script hides from the running worker process, and prints none of its secrets', () => {
   const worker = '/v/bin/python3.12 /v/bin/celery -A shop worker -Q mail -P threads';
   const variables = 'HOME=/home/app DJANGO_SETTINGS_MODULE=prod SIGNING=hunter2 CELERY_WORKER_CONCURRENCY=5';
   const { workers } = found(['/start'], ['sh /start'], [worker, variables], [worker, variables]);
@@ -50,13 +50,13 @@ test("options that a script hides are read from the running process, and the scr
   expect(JSON.stringify(converted)).not.toContain('hunter2');
 });
 
-test('a value that only a shell can compute is taken from the title of the process', () => {
+test("`kubectl arpeggio init --from` takes a shell-computed option such as `-c $(nproc)` from the running worker's process title", () => {
   const script = ['sh', '-c', 'celery -A shop worker -c $(nproc)'];
   const { workers } = found(script, ['[celeryd: celery@pod-1:MainProcess] -active- (-A shop worker -c 6)']);
   expect(convertCommand(workers[0]!)).toMatchObject({ value: { concurrency: 6 }, notices: [] });
 });
 
-test('each worker and beat that a supervisor starts is found', () => {
+test('`kubectl arpeggio init --from` finds each Celery worker and beat that supervisord starts in a pod', () => {
   const { workers, beats } = found(
     ['supervisord'],
     ['python /usr/bin/supervisord'],
@@ -89,14 +89,14 @@ test.each<[string, QueueReport | undefined, string[] | undefined]>([
   ['worker.py', report({ 'any@pod-1': queues('a') }), ['a']],
   ['worker.py', report({}), undefined],
 ])(
-  "a worker's queues come from its reply, else from its command, else are unknown: python %s (%#)",
+  "a running worker's queues are taken from its remote control reply, else from its command, else are unknown: python %s (case %#)",
   (words, given, names) => {
     const [worker] = found(['/start'], [`python ${words}`]).workers;
     expect(queuesOfWorker(worker!, given)?.queues.map(({ name }) => name)).toEqual(names);
   },
 );
 
-test('of two workers with the same name, each gets a pool for the queues of its own command', () => {
+test("when two running Celery workers have the same node name, each worker's queues are taken from its own command line", () => {
   const commands = ['a', 'b', 'c -n c@%h'].map((options) => [`python -m celery -A shop worker -Q ${options}`] as const);
   const { workers } = found(['supervisord'], ...commands);
   const own = withoutSharedAnswers(report({ 'celery@pod-1': queues('a', 'b'), 'c@pod-1': queues('c', 'd') }), workers);
@@ -140,7 +140,7 @@ test.each<
     { old: { isBroadcast: true }, spec: { celery: { consumeBroadcasts: true } } },
   ],
 ])(
-  'can-stop judges a queue when %s',
+  "`kubectl arpeggio can-stop` decides whether a WorkerPool has taken over an old worker's queue, when %s",
   (_when, { pool, spec, queue, old, broker = 'redis://redis', keyPrefix = '' }, says) => {
     const pools = {
       namespace: 'shop',

@@ -57,8 +57,8 @@ const served: readonly (readonly [written: string, json: string])[] = [
   ['=', '"="'],
 ];
 
-describe('a plain YAML scalar is read as a cluster reads it', () => {
-  test.each(served)('%s is %s', (written, json) => {
+describe('the CLI reads an unquoted YAML scalar as kubectl does', () => {
+  test.each(served)('%s is read as %s', (written, json) => {
     const read = readPlain(written);
     expect(read.ok && stringifyJson(read.value.value)).toBe(json);
   });
@@ -68,9 +68,9 @@ describe('a plain YAML scalar is read as a cluster reads it', () => {
   });
 });
 
-describe('a plain YAML scalar', () => {
+describe('an unquoted YAML scalar in a manifest', () => {
   test.each(['yes', 'off', '1.0', '1e3', '0777', '1_000', '9223372036854775808', '3.10', '1234e56'])(
-    '%s is reported as changed by the cluster',
+    'gets a warning if the cluster would change it: %s',
     (written) => {
       expect(readPlain(written)).toMatchObject({
         ok: true,
@@ -80,7 +80,7 @@ describe('a plain YAML scalar', () => {
   );
 
   test.each(['true', 'false', 'null', '1', '-3', '1.5', '.5', '1e-5', '0.90', '9007199254740993', 'text'])(
-    '%s is not reported as changed',
+    'gets no warning if the cluster keeps its value: %s',
     (written) => {
       const read = readPlain(written);
       expect(read.ok && read.value.change).toBeUndefined();
@@ -88,14 +88,14 @@ describe('a plain YAML scalar', () => {
   );
 });
 
-describe('a tagged scalar', () => {
+describe('a YAML scalar with an explicit tag', () => {
   test.each([
     ['!!str', '1', '"1"'],
     ['!!int', '3', '3'],
     ['!!bool', 'yes', 'true'],
     ['!!binary', 'aGVsbG8=', '"hello"'],
     ['!mine', '1', '"1"'],
-  ])('%s %s is %s', (tag, text, json) => {
+  ])('is read according to its tag: %s %s gives %s', (tag, text, json) => {
     const read = readTagged(tag, text);
     expect(read.ok && stringifyJson(read.value.value)).toBe(json);
   });

@@ -30,11 +30,14 @@ test.each([
   ['2027-01-31T02:30:00Z', '2027-01-31T02:30:00+01:00', '2027-01-31T03:30:00+01:00', false],
   ['2027-03-28', '2027-03-27T02:30:00+01:00', '2027-03-28T03:00:00+02:00', true],
   ['2027-10-31', '2027-10-30T02:30:00+02:00', '2027-10-31T02:30:00+02:00', true],
-])('a CronWorkflow at %s runs from %s to %s', (at, previousTime, time, isOnSchedule) => {
-  expect(choose([berlin], at)).toMatchObject({ spec: { args: [previousTime, time] }, firing: { isOnSchedule } });
-});
+])(
+  'running a CronWorkflow locally with `--at %s` passes it the previous time %s and the scheduled time %s',
+  (at, previousTime, time, isOnSchedule) => {
+    expect(choose([berlin], at)).toMatchObject({ spec: { args: [previousTime, time] }, firing: { isOnSchedule } });
+  },
+);
 
-test('a day whose midnight the clocks skip begins when the gap ends', () => {
+test('for `arpeggio run --at`, a day whose midnight is skipped by daylight saving time begins when the gap ends', () => {
   const havana = schedule({ cron: ['0 * * * *'], timeZone: 'America/Havana' });
   expect(choose([havana], '2027-03-14').firing?.time).toBe('2027-03-14T01:00:00-04:00');
 });
@@ -47,17 +50,17 @@ test.each([
   ['1969-12-31', 'since 1970'],
   ['2027-03-28T02:30', "does not exist in the schedule's time zone"],
   ['2027-10-31T02:30', 'give 2027-10-31T02:30:00+02:00 or 2027-10-31T02:30:00+01:00'],
-])('the time %s is refused: %s', (at, said) => {
+])('`arpeggio run --at` rejects an invalid or ambiguous time: %s gives %s', (at, said) => {
   expect(() => choose([berlin], at)).toThrow(said);
 });
 
-test('a day without a time of the schedule is refused, with its next time', () => {
+test('`arpeggio run --at` rejects a day on which the CronWorkflow does not run, and names its next run', () => {
   expect(() => choose([schedule({ cron: ['0 6 * * mon'] })], '2027-01-31')).toThrow(
     'next run is at 2027-02-01T06:00:00Z',
   );
 });
 
-test('a CronWorkflow gives its time to the template of its file, and -p wins over its values', () => {
+test('running a CronWorkflow locally passes the scheduled time to its WorkflowTemplate, and `-p` overrides its parameter values', () => {
   const template = object('WorkflowTemplate', 'report', {
     parameters: [
       { name: 'day', type: 'string' },
@@ -73,7 +76,7 @@ test('a CronWorkflow gives its time to the template of its file, and -p wins ove
   expect(() => choose(objects.slice(1))).toThrow('does not contain WorkflowTemplate report');
 });
 
-test('a Workflow in the same file is chosen over the CronWorkflow, unless a time is given', () => {
+test('`arpeggio run` prefers a Workflow over a CronWorkflow in the same file, unless `--at` is given', () => {
   const plain = object('Workflow', 'once', { task: 'once' });
   expect([undefined, '2027-01-31'].map((at) => choose([berlin, plain], at).manifest.name)).toEqual(['once', 'nightly']);
   expect(() => choose([plain], '2027-01-31')).toThrow(

@@ -18,7 +18,7 @@ const warning = (line: number, message: string): Finding => ({
   message,
 });
 
-test('a few of many findings that differ only in their values are shown, and the others are counted', () => {
+test('`arpeggio check` shows a few of many warnings that differ only in their values, and counts the rest', () => {
   const prices = Array.from({ length: 30_000 }, (_, n) => warning(n + 1, `would change ${n}.50 to ${n}.5; quote it`));
   const lines = shown([...prices, warning(40_000, 'is something else')])
     .trimEnd()
@@ -29,7 +29,7 @@ test('a few of many findings that differ only in their values are shown, and the
   expect(lines[6]).toBe('warning: 29995 more similar to the one at f.yaml:5:1; arpeggio check -o json lists all');
 });
 
-test('findings of one kind get no count if all of them are shown', () => {
+test('`arpeggio check` prints no "more similar" line if all similar warnings are shown', () => {
   expect(
     shown([1, 2, 3, 4, 5].map((line) => warning(line, 'is odd')))
       .trimEnd()

@@ -27,13 +27,16 @@ const rows = Object.entries(fieldAliases).flatMap(([owner, examples]) =>
   Object.entries(examples).map(([example, aliases]) => ({ owner, example, aliases })),
 );
 
-test.each(rows)('$example is valid in a $owner, and is suggested for $aliases', ({ owner, example, aliases }) => {
-  expect(errorsOf(owner, withRequiredFields(owner, example))).toBe('');
-  for (const alias of aliases.split(' ').filter((each) => !example.startsWith(`${each}:`))) {
-    const guess = `${alias.replace('spec.', '')}: 1`.replace(/\.(.*)/, ': { $1 }');
-    expect(errorsOf(owner, withRequiredFields(owner, guess))).toContain(`did you mean \`${example}\``);
-  }
-});
+test.each(rows)(
+  'for an unknown field in a $owner, `arpeggio check` suggests a valid replacement: $example for $aliases',
+  ({ owner, example, aliases }) => {
+    expect(errorsOf(owner, withRequiredFields(owner, example))).toBe('');
+    for (const alias of aliases.split(' ').filter((each) => !example.startsWith(`${each}:`))) {
+      const guess = `${alias.replace('spec.', '')}: 1`.replace(/\.(.*)/, ': { $1 }');
+      expect(errorsOf(owner, withRequiredFields(owner, guess))).toContain(`did you mean \`${example}\``);
+    }
+  },
+);
 
 test.each([
   ['TaskQueue', 'concurrency: 2', "`maxInFlight: 4` in the TaskQueue's spec, or `concurrency: 4` in the WorkerPool's"],
@@ -46,9 +49,12 @@ test.each([
   ['Step', 'max_retries: 2', '`retry: { maxRetries: … }`'],
   ['Step', 'nodeSelector: {}', "`nodeSelector: …` in the WorkerPool's spec"],
   ['WorkflowTemplate', 'retries: 2', '`retry: { maxRetries: 3 }`'],
-])('a %s with %s gets the advice %s', (owner, fields, advice) => {
-  expect(errorsOf(owner, withRequiredFields(owner, fields))).toContain(advice);
-});
+])(
+  '`arpeggio check` points an unknown or misplaced field to the right one: a %s with %s gets the advice %s',
+  (owner, fields, advice) => {
+    expect(errorsOf(owner, withRequiredFields(owner, fields))).toContain(advice);
+  },
+);
 
 test.each([
   ['Step', 'countdown: @', '5', '5s'],
@@ -68,11 +74,14 @@ test.each([
   ['metadata', 'generateName: @', 'Eval_', 'eval'],
   ['metadata', 'name: a, namespace: @', 'a.b', 'a-b'],
   ['metadata', 'name: a, labels: { team: @ }', 'my team', 'my-team'],
-])('in a %s with %s, the value %s gets the valid form %s', (owner, fields, wrong, valid) => {
-  const errorsWith = (value: string): string =>
-    owner === 'metadata'
-      ? errorsOf('TaskQueue', '', fields.replace('@', value))
-      : errorsOf(owner, withRequiredFields(owner, fields.replace('@', value)));
-  expect(errorsWith(wrong)).toContain(`; did you mean ${valid}?`);
-  expect(errorsWith(valid)).toBe('');
-});
+])(
+  '`arpeggio check` suggests a valid form for an invalid value: in a %s with %s, %s becomes %s',
+  (owner, fields, wrong, valid) => {
+    const errorsWith = (value: string): string =>
+      owner === 'metadata'
+        ? errorsOf('TaskQueue', '', fields.replace('@', value))
+        : errorsOf(owner, withRequiredFields(owner, fields.replace('@', value)));
+    expect(errorsWith(wrong)).toContain(`; did you mean ${valid}?`);
+    expect(errorsWith(valid)).toBe('');
+  },
+);

@@ -49,12 +49,17 @@ test.each([
   },
   { objects: [`${calling('{}')}  dedline: 1h\n`], says: [/error: spec.dedline: unknown field; did you mean deadline/] },
   { objects: [`${head('Workflow', 'june')}  template: train\n`], says: [/error: spec.template: must be an object/] },
-])('arpeggio check says $says', ({ objects, says }) => {
-  const said = check(...objects).findings.map(formatFinding);
-  expect(said).toEqual(says.map((each) => (typeof each === 'string' ? each : (expect.stringMatching(each) as string))));
-});
+])(
+  '`arpeggio check` validates a WorkflowTemplate and the parameters passed to it, and reports: $says',
+  ({ objects, says }) => {
+    const said = check(...objects).findings.map(formatFinding);
+    expect(said).toEqual(
+      says.map((each) => (typeof each === 'string' ? each : (expect.stringMatching(each) as string))),
+    );
+  },
+);
 
-test('-p is parsed by the type of its parameter, and overrides the values of a Workflow', () => {
+test('a `-p` value is parsed by the type of its template parameter, and overrides the value in the Workflow', () => {
   expect(chosen([template], 'rows=240', 'tag=007=a b').spec.args).toEqual([240, '007=a b']);
   expect(chosen([template, calling('{ rows: 1, tag: a }')], 'rows=2').spec.args).toEqual([2, 'a']);
 });
@@ -65,11 +70,14 @@ test.each([
   [[template], ['rows=1', 'tags=a'], 'parameter tags=a is not a parameter of the template; did you mean tag?'],
   [[calling('{}')], [], 'f does not contain WorkflowTemplate train'],
   [[`${head('Workflow', 'plain')}  task: load\n`], ['rows=1'], 'Workflow plain does not use a template'],
-])('a template with wrong or missing parameters is refused (%#): %j', (objects, parameters, says) => {
-  expect(() => chosen(objects, ...parameters)).toThrow(says);
-});
+])(
+  'running a WorkflowTemplate with wrong or missing parameters is rejected (case %#): %j',
+  (objects, parameters, says) => {
+    expect(() => chosen(objects, ...parameters)).toThrow(says);
+  },
+);
 
-test('runWorkflow passes values to a template unchanged, and names an invalid one', async () => {
+test('`runWorkflow` passes parameter values to a WorkflowTemplate unchanged, and names an invalid value', async () => {
   const tasks = { load: (rows: number, tag: string) => [rows, tag] };
   const run = (text: string, parameters: Record<string, unknown>) => runWorkflow(text, { tasks, parameters });
   expect((await run(template, { rows: 240 })).result).toEqual([240, 'none']);

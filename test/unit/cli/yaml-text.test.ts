@@ -11,7 +11,7 @@ function readBack(text: string): unknown {
   return manifests[0]?.value;
 }
 
-describe('printed YAML', () => {
+describe('YAML that the CLI prints', () => {
   test.each([
     'yes',
     'null',
@@ -53,7 +53,7 @@ describe('printed YAML', () => {
     '[',
     '.inf',
     '-',
-  ])('is read back as it was: %j', (text) => {
+  ])('preserves a string that could be misread as another value: %j', (text) => {
     expect(readBack(formatYaml({ spec: { args: [text, [text], { [text]: text }] } }))).toEqual({
       spec: { args: [text, [text], { [text]: text }] },
     });
@@ -76,7 +76,7 @@ describe('printed YAML', () => {
     );
   });
 
-  test('keeps the text of numbers', () => {
+  test('keeps numbers exactly as written', () => {
     expect(formatYaml({ spec: parseJson('{"args":[1.50,9007199254740993]}') as object })).toBe(
       'spec:\n  args: [1.50, 9007199254740993]\n',
     );
@@ -85,7 +85,7 @@ describe('printed YAML', () => {
     );
   });
 
-  test('puts each step on its own line', () => {
+  test('puts each workflow step on its own line', () => {
     const chain = [{ task: 'load', args: [1] }, { group: [{ task: 'a' }, { task: 'b', link: [{ task: 'c' }] }] }];
     expect(formatYaml({ metadata: { name: 'x' }, spec: { chain } })).toBe(
       [

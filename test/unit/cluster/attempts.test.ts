@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { withRetries } from '../../../tools/cluster/retry.ts';
 
-describe('an action that depends on the network', () => {
+describe('a network-dependent step of setting up a test cluster', () => {
   let told: string[];
   beforeEach(() => {
     told = [];
@@ -26,7 +26,7 @@ describe('an action that depends on the network', () => {
     expect(told).toHaveLength(failures);
   });
 
-  test('is given up after the last pause with the last error, and each earlier error is logged', async () => {
+  test('fails with the last error once its retries are used up, and each earlier error is logged', async () => {
     const work = vi.fn().mockRejectedValueOnce(new Error('first')).mockRejectedValue(new Error('last'));
     await expect(withRetries('npm', work, [0])).rejects.toThrow('last');
     expect(work).toHaveBeenCalledTimes(2);

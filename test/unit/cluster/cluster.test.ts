@@ -5,7 +5,7 @@ import { clusterCommand } from '../../../tools/cluster/folders.ts';
 import { loadCommand } from '../../../tools/cluster/image-loader.ts';
 import { slotOf } from '../../../tools/cluster/slot.ts';
 
-describe('the command that loads an image into an existing cluster', () => {
+describe('the configured command that loads an image into an existing test cluster', () => {
   const image = { name: 'ghcr.io/arpeggio-dev/worker:0.1.0', archive: "/tmp/it's here.tar" };
 
   test.each([
@@ -24,18 +24,18 @@ describe('the command that loads an image into an existing cluster', () => {
       template: '{image} {image}',
       want: `'${image.name}' '${image.name}'`,
     },
-  ])('$why', ({ template, want }) => {
+  ])('is filled in from its template: it $why', ({ template, want }) => {
     expect(loadCommand(template, image)).toBe(want);
   });
 
-  test('is refused if it names neither the archive nor the image, with the placeholders and a pointer to the manual', () => {
+  test('is rejected, with a pointer to the manual, if it contains neither {archive} nor {image}', () => {
     expect(() => loadCommand('kind load', image)).toThrow(
       /"kind load" and names neither \{archive\} nor \{image\}.*docs\/contribute\/clusters\.md/,
     );
   });
 });
 
-describe('the command that ends the cluster', () => {
+describe('the suggested command for shutting down a test cluster', () => {
   afterEach(() => vi.unstubAllEnvs());
 
   test.each([
@@ -51,7 +51,7 @@ describe('the command that ends the cluster', () => {
       own: 'mine',
       want: `ARPEGGIO_CLUSTER_DIR='${resolve('mine')}' npm run cluster -- down`,
     },
-  ])('$why', ({ own, want }) => {
+  ])('targets the right cluster folder: it $why', ({ own, want }) => {
     vi.stubEnv('ARPEGGIO_CLUSTER_DIR', own);
     expect(clusterCommand('down')).toBe(want);
   });
@@ -65,12 +65,12 @@ describe('comparing Go versions', () => {
     { why: 'a missing patch number counts as 0', a: '1.26', b: '1.26.0', want: false },
     { why: 'a newer patch is not older', a: '1.26.8', b: '1.26.0', want: false },
     { why: 'a pre-release counts as its release', a: '1.27rc1', b: '1.26.0', want: false },
-  ])('$why', ({ a, b, want }) => {
+  ])('tells whether one version is older than another: $why', ({ a, b, want }) => {
     expect(isOlder(a, b)).toBe(want);
   });
 });
 
-describe('the slots for full clusters on one machine', () => {
+describe('test clusters that run side by side on one machine', () => {
   const slots = Array.from({ length: 16 }, (_, number) => slotOf(number));
 
   test.each([
@@ -79,11 +79,11 @@ describe('the slots for full clusters on one machine', () => {
     { what: 'cgroup', of: (slot: (typeof slots)[number]) => slot.cgroup },
     { what: 'folder of sockets', of: (slot: (typeof slots)[number]) => slot.runFolder },
     { what: 'chain', of: (slot: (typeof slots)[number]) => slot.chain },
-  ])('each have their own $what', ({ of }) => {
+  ])('do not share resources: each has its own $what', ({ of }) => {
     expect(new Set(slots.map(of)).size).toBe(16);
   });
 
-  test('have names that fit the 15 characters of a network interface name', () => {
+  test('have network interface names of at most 15 characters', () => {
     expect(slots.every(({ cable }) => cable.length <= 15)).toBe(true);
   });
 });

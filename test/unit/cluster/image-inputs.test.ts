@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { hashTree } from '../../../tools/cluster/image-archive.ts';
 
-test('the inputs of an image may include links to folders and broken links, whose changes are detected', () => {
+test("the hash of a container image's build inputs tolerates symlinks to folders and broken symlinks, and changes when a link is retargeted", () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-inputs-'));
   const digest = (): string => {
     const hash = createHash('sha256');

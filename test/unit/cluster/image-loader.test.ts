@@ -73,16 +73,19 @@ test.each([
       importInto('desktop-worker'),
     ],
   },
-])('$name is detected whatever its context is called', async ({ nodes, commands }) => {
-  for (const program of ['kind', 'k3d', 'minikube', 'docker'])
-    install(program, 'echo dev; echo Docker Desktop; echo docker.io/library/shop:1');
-  const loader = detectImageLoader(nodes, 'renamed');
-  await loader?.check();
-  await loader?.load({ name: 'shop:1', archive });
-  expect(calls()).toEqual(commands);
-});
+])(
+  'the image loader detects a local cluster from its nodes, whatever the kubectl context is called: $name',
+  async ({ nodes, commands }) => {
+    for (const program of ['kind', 'k3d', 'minikube', 'docker'])
+      install(program, 'echo dev; echo Docker Desktop; echo docker.io/library/shop:1');
+    const loader = detectImageLoader(nodes, 'renamed');
+    await loader?.check();
+    await loader?.load({ name: 'shop:1', archive });
+    expect(calls()).toEqual(commands);
+  },
+);
 
-test("a kind cluster that its user has named desktop is not Docker Desktop's", () => {
+test('the image loader does not mistake a kind cluster named "desktop" for Docker Desktop\'s cluster', () => {
   expect(detectImageLoader(desktop, 'kind-desktop')?.target).toBe('the kind cluster desktop');
 });
 
@@ -90,11 +93,14 @@ test.each([
   { nodes: [] },
   { nodes: [node('ip-10-0-0-1', 'aws:///eu-west-1a/i-1')] },
   { nodes: [node('edge-server-0', 'k3s://edge-server-0')] },
-])('other clusters need a registry, even under the context of a local one: $nodes', ({ nodes }) => {
-  expect(detectImageLoader(nodes, 'kind-kind')).toBeUndefined();
-});
+])(
+  "no image loader is chosen for a non-local cluster, even if its kubectl context has a local cluster's name: $nodes",
+  ({ nodes }) => {
+    expect(detectImageLoader(nodes, 'kind-kind')).toBeUndefined();
+  },
+);
 
-test('the check names a missing tool, and one that does not see the cluster', async () => {
+test('the image loader reports a tool such as kind or docker that is missing or does not see the cluster', async () => {
   await expect(detectImageLoader(kind, '')?.check()).rejects.toThrow('the program kind is not on the PATH');
   install('kind', 'echo development');
   await expect(detectImageLoader(kind, '')?.check()).rejects.toThrow('does not list dev');
@@ -107,25 +113,25 @@ const minikube = [node('dev', '', { 'minikube.k8s.io/name': 'dev' })];
 const load = (nodes: readonly Node[], name = 'shop:1') => detectImageLoader(nodes, '')?.load({ name, archive });
 
 test.each(['failed to import images in node k3d-dev-server-0', 'failed to copy image tar A to tools node'])(
-  'a load fails if k3d exits with 0 and logs: %s',
+  'loading an image fails if k3d exits with 0 but logs an error: %s',
   async (line) => {
     install('k3d', `echo "ERRO[0001] ${line}" >&2; echo Successfully imported`);
     await expect(load(k3d)).rejects.toThrow(line);
   },
 );
 
-test('a load succeeds if k3d only fails to clean up', async () => {
+test('loading an image succeeds if k3d only fails to clean up', async () => {
   install('k3d', 'echo "ERRO[0001] failed to delete tools node" >&2');
   await expect(load(k3d)).resolves.toBeUndefined();
 });
 
-test('a load fails if minikube exits with 0 and does not list the image', async () => {
+test('loading an image fails if minikube exits with 0 but does not list the image', async () => {
   install('minikube', 'echo docker.io/library/workshop:1; echo docker.io/library/shop:10');
   await expect(load(minikube)).rejects.toThrow('minikube does not list shop:1');
   await expect(load(minikube, '')).resolves.toBeUndefined();
 });
 
-test('a load fails if minikube lists the name and logs that a node failed', async () => {
+test('loading an image fails if minikube lists the image but logs that a node failed', async () => {
   // Older releases log this line after every load, with an empty list.
   const logging = (failed: string): string => `echo docker.io/library/shop:1; echo "failed pushing to: ${failed}" >&2`;
   install('minikube', logging(''));

@@ -10,14 +10,14 @@ const read = (...path: string[]): string => readFileSync(join(REPOSITORY, ...pat
 const pinned = /^(\S+)@sha256:[0-9a-f]{64}$/;
 
 test.each(['operator', 'worker-image'])(
-  'the image of %s is based on pinned images, which tests provide under the same name',
+  'the Dockerfile in %s uses pinned base images, which the tests provide under the same names',
   (folder) => {
     const bases = [...read(folder, 'Dockerfile').matchAll(/^ARG \w+_IMAGE=(\S+)$/gm)].map(([, name = '']) => name);
     expect(bases.map((name) => pinned.exec(name)?.[1])).toEqual([expect.stringMatching(/node:24-/), BASE_IMAGE]);
   },
 );
 
-test("the chart's Redis image is pinned, and tests provide it under the same name", () => {
+test("the Helm chart's Redis image is pinned, and the tests provide it under the same name", () => {
   const { redis } = load(read('charts', 'arpeggio', 'values.yaml')) as { redis: { image: string } };
   expect(pinned.exec(redis.image)?.[1]).toBe(REDIS_IMAGE);
 });

@@ -11,7 +11,7 @@ mkdirSync(join(home, 'empty'));
 writeFileSync(join(home, 'tasks', 'Dockerfile'), 'FROM scratch\n');
 writeFileSync(join(home, 'mine.tar'), '');
 
-describe('the command that loads an image into a cluster', () => {
+describe('the command that loads an image into a test cluster', () => {
   test.each([
     { why: 'an archive', args: ['mine.tar'], want: { kind: 'Archive', archive: join(home, 'mine.tar') } },
     {
@@ -32,7 +32,7 @@ describe('the command that loads an image into a cluster', () => {
     { why: 'a folder without a name', args: ['tasks'], says: 'such as: load tasks tasks:1' },
     { why: 'no tag', args: ['tasks', 'registry.example:5000/mine'], says: 'such as registry.example:5000/mine:1' },
     { why: 'a tag that nodes always pull', args: ['tasks', 'mine:latest'], says: 'such as mine:1' },
-  ])('refuses $why with a remedy', ({ args, says }) => {
+  ])('rejects invalid arguments and says how to fix them: $why', ({ args, says }) => {
     expect(() => parseImageSource(args, home)).toThrow(says);
   });
 });

@@ -7,7 +7,7 @@ import { identityOf } from '../../../tools/cluster/processes.ts';
 
 const isLinux = process.platform === 'linux';
 
-describe.skipIf(!isLinux)('a lock among processes', () => {
+describe.skipIf(!isLinux)('the file lock that test cluster tools share between processes', () => {
   const folder = mkdtempSync(join(tmpdir(), 'arpeggio-lock-'));
   const fresh = (): string => join(mkdtempSync(join(folder, 'one-')), 'lock');
 
@@ -34,7 +34,7 @@ describe.skipIf(!isLinux)('a lock among processes', () => {
   test.each([
     { why: 'a process that is gone', holder: '4194400 1 a-boot' },
     { why: 'an earlier process with the same pid as a living one', holder: `${process.pid} 1 a-boot` },
-  ])('is taken over from $why', async ({ holder }) => {
+  ])('is taken over if its holder is dead: $why', async ({ holder }) => {
     const path = fresh();
     mkdirSync(path);
     writeFileSync(join(path, 'holder'), holder);

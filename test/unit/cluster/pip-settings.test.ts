@@ -10,6 +10,6 @@ test.each([
   },
   { why: 'a variable wins over a file', listing: ":env:.cert='/b'\nglobal.cert='/a'\n", settings: { cert: '/b' } },
   { why: 'settings of other commands do not count', listing: "list.format='columns'", settings: {} },
-])('the settings of pip are read: $why', ({ listing, settings }) => {
+])("the test cluster tooling reads pip's effective settings from `pip config list`: $why", ({ listing, settings }) => {
   expect(Object.fromEntries(parsePipSettings(listing))).toEqual(settings);
 });

@@ -12,7 +12,7 @@ function tableOf(...runs: readonly object[]) {
   return buildRunTable(listed.toReversed() as ComparedRun[], false);
 }
 
-test('a plot spans the values and the times of the runs that have a finite number', () => {
+test('a plot that compares workflow runs spans the values and times of only the runs with a finite numeric value', () => {
   const table = tableOf({ result: -2 }, { result: 'NaN' }, { result: 6 }, { state: 'Failed' }, { result: 0 });
   const { points, lowest, highest } = plotOf(table, 'result');
   expect(points.map(({ run, x, y }) => [run, x, y])).toEqual([
@@ -23,16 +23,16 @@ test('a plot spans the values and the times of the runs that have a finite numbe
   expect([lowest, highest]).toEqual(['-2', '6']);
 });
 
-test('a single run is plotted in the middle', () => {
+test('a plot that compares workflow runs puts a single run in the middle', () => {
   expect(plotOf(tableOf({ result: 3 }), 'result').points).toMatchObject([{ x: 0.5, y: 0.5 }]);
 });
 
-test('numbers of the result are offered for the plot before those of the parameters, and text is not', () => {
+test('a plot that compares workflow runs offers numeric result fields before numeric parameters, and no text fields', () => {
   const table = tableOf({ parameters: { depth: 3, model: 'tree' }, result: { accuracy: 0.9 } });
   expect(plottableColumnsOf(table)).toEqual(['accuracy', 'depth']);
 });
 
-test('the table says which values were not kept', () => {
+test('the table that compares workflow runs says which parameters and results were not kept', () => {
   const { gaps } = tableOf({}, { omitsValues: true }, { result: 1, omittedParameters: ['text'] }, { state: 'Failed' });
   expect(gaps).toEqual([
     expect.stringMatching(/^For 1 run, no values were kept/),

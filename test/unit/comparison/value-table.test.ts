@@ -26,17 +26,20 @@ test.each([
     result: '{"arpeggio.dev/value":"s3://a","bytes":9,"preview":{"model":{"$omitted":true},"f1":0.5}}',
     want: { item: '1', f1: '0.5' },
   },
-])('each small field of $of gets a column', ({ input, result, want }) => {
-  const { columns, rows } = tableOf([input, result]);
-  expect(Object.fromEntries(columns.map(({ name }, at) => [name, rows[0]?.cells[at]]))).toEqual(want);
-});
+])(
+  "the table that compares a map's items and results has a column for each small field: $of",
+  ({ input, result, want }) => {
+    const { columns, rows } = tableOf([input, result]);
+    expect(Object.fromEntries(columns.map(({ name }, at) => [name, rows[0]?.cells[at]]))).toEqual(want);
+  },
+);
 
-test('a table with too many fields counts those that it leaves out', () => {
+test("the table that compares a map's results counts the fields that it omits when there are too many", () => {
   const wide = JSON.stringify(Object.fromEntries(Array.from({ length: 30 }, (_, at) => [`f${at}`, at])));
   expect(tableOf(['1', wide])).toMatchObject({ omittedColumns: 6, columns: { length: 25 } });
 });
 
-test('a table with too many fields leaves out nested ones before a metric at the top of a result', () => {
+test("the table that compares a map's results omits nested fields before top-level fields when there are too many", () => {
   const folds = Object.fromEntries(Array.from({ length: 30 }, (_, at) => [`f${at}`, at]));
   const { columns, omittedColumns } = tableOf(['1', JSON.stringify({ folds, accuracy: 0.9 })]);
   expect([columns[1]?.name, columns.at(-1)?.name, omittedColumns]).toEqual(['folds.f0', 'accuracy', 7]);
@@ -45,11 +48,14 @@ test('a table with too many fields leaves out nested ones before a metric at the
 test.each([
   { isDescending: true, want: '2,0,4,1,3' },
   { isDescending: false, want: '4,0,2,1,3' },
-])('numbers sort by value, with unknown values and NaN last (descending: $isDescending)', ({ isDescending, want }) => {
-  const table = tableOf(['0', '9'], ['1'], ['2', '10'], ['3', '"NaN"'], ['4', '1e-5']);
-  expect(
-    sortValueRows(table, { column: 1, isDescending })
-      .map(({ label }) => label)
-      .join(),
-  ).toBe(want);
-});
+])(
+  "the table that compares a map's results sorts numbers by value, with unknown values and NaN last (descending: $isDescending)",
+  ({ isDescending, want }) => {
+    const table = tableOf(['0', '9'], ['1'], ['2', '10'], ['3', '"NaN"'], ['4', '1e-5']);
+    expect(
+      sortValueRows(table, { column: 1, isDescending })
+        .map(({ label }) => label)
+        .join(),
+    ).toBe(want);
+  },
+);

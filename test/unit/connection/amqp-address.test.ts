@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseAmqpAddress } from '#core/connection/amqp-address.ts';
 
-describe('the URL of a RabbitMQ', () => {
+describe('a RabbitMQ URL', () => {
   const plain = { tls: false, host: 'rabbit', port: 5672, vhost: '/' };
   test.each([
     { why: 'the minimal form', text: 'amqp://rabbit', want: plain },
@@ -31,7 +31,7 @@ describe('the URL of a RabbitMQ', () => {
       text: 'amqp://u:a;b,c@rabbit',
       want: { ...plain, username: 'u', password: 'a;b,c' },
     },
-  ])('is parsed: $why', ({ text, want }) => {
+  ])('is parsed into its parts: $why', ({ text, want }) => {
     expect(parseAmqpAddress(text)).toEqual({ ok: true, value: want });
   });
 
@@ -49,7 +49,7 @@ describe('the URL of a RabbitMQ', () => {
     { text: 'amqp://u:100%@rabbit', says: 'write a percent sign as %25' },
     { text: 'amqp://u:a/b@rabbit', says: 'is not a URL' },
     { text: 'amqp://rabbit:0', says: 'names port 0' },
-  ])('refuses $text', ({ text, says }) => {
+  ])('is rejected with an explanation if it is invalid or unsupported: $text', ({ text, says }) => {
     const parsed = parseAmqpAddress(text);
     expect(parsed.ok ? 'taken' : parsed.error).toContain(says);
     expect(JSON.stringify(parsed)).not.toContain('s3cret');

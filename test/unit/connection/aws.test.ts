@@ -23,26 +23,35 @@ async function failingWith(status: number, code: string): Promise<string> {
   return `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-test.each(Object.entries(cases.domains))('S3 and STS of %s are below %s', (region, domain) => {
-  expect(parseObjectStoreLocation(`s3://bucket?region=${region}`)).toMatchObject({
-    value: { host: `s3.${region}.${domain}` },
-  });
-  const env = { AWS_ROLE_ARN: 'role', AWS_WEB_IDENTITY_TOKEN_FILE: 'token', AWS_REGION: region };
-  expect(identitySourceOf(env)?.url).toBe(`https://sts.${region}.${domain}`);
-});
+test.each(Object.entries(cases.domains))(
+  'the S3 and STS endpoints for the AWS region %s are under the domain %s',
+  (region, domain) => {
+    expect(parseObjectStoreLocation(`s3://bucket?region=${region}`)).toMatchObject({
+      value: { host: `s3.${region}.${domain}` },
+    });
+    const env = { AWS_ROLE_ARN: 'role', AWS_WEB_IDENTITY_TOKEN_FILE: 'token', AWS_REGION: region };
+    expect(identitySourceOf(env)?.url).toBe(`https://sts.${region}.${domain}`);
+  },
+);
 
-test.each(cases.storeErrors)("the store's %i %s is a refusal: %s; the advice has %j", async (...row) => {
-  const [status, code, isRefusal, advice] = row;
-  const place = parseObjectStoreLocation(`s3://bucket?endpoint=${await failingWith(status, code)}`);
-  if (!place.ok) throw new Error(place.error);
-  const store = new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } });
-  const failure = store.get({ run: 'run', digest: '0' });
-  await expect(failure).rejects.toMatchObject({ isRefusal, message: expect.stringContaining(`${code}: `) as string });
-  await expect(failure).rejects.toThrow(advice);
-});
+test.each(cases.storeErrors)(
+  'an S3 error is classified as permanent or not, with advice: HTTP %i %s, permanent: %s, advice: %j',
+  async (...row) => {
+    const [status, code, isRefusal, advice] = row;
+    const place = parseObjectStoreLocation(`s3://bucket?endpoint=${await failingWith(status, code)}`);
+    if (!place.ok) throw new Error(place.error);
+    const store = new S3ValueStore({ address: { ...place.value, accessKey: 'a', secretKey: 'b' } });
+    const failure = store.get({ run: 'run', digest: '0' });
+    await expect(failure).rejects.toMatchObject({ isRefusal, message: expect.stringContaining(`${code}: `) as string });
+    await expect(failure).rejects.toThrow(advice);
+  },
+);
 
-test.each(cases.issuerErrors)("the advice for the issuer's %i %s has %j", async (status, code, advice) => {
-  const url = await failingWith(status, code);
-  const keys = new TemporaryCredentials({ kind: 'Container', url, tokenFile: undefined, token: undefined });
-  await expect(keys.now()).rejects.toThrow(advice);
-});
+test.each(cases.issuerErrors)(
+  'an error from the AWS credentials endpoint comes with advice: HTTP %i %s gives %j',
+  async (status, code, advice) => {
+    const url = await failingWith(status, code);
+    const keys = new TemporaryCredentials({ kind: 'Container', url, tokenFile: undefined, token: undefined });
+    await expect(keys.now()).rejects.toThrow(advice);
+  },
+);

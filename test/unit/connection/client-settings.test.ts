@@ -14,7 +14,7 @@ function textFor(data: Record<string, string>, hasOwnResultStore = false): strin
 
 const redis = 'redis://user:s3cret@redis.data.svc:6379/0';
 
-test('client settings for a Redis in the cluster have both prefixes and one forwarded port', () => {
+test('the Celery client settings printed for a Redis in the cluster include the broker and result key prefixes, and one port-forward', () => {
   const text = textFor({ broker: redis, results: redis, keyPrefix: 'a:', resultKeyPrefix: 'b:' });
   expect(text).toContain(' broker_transport_options = {"global_keyprefix": "a:"}');
   expect(text).toContain(' result_backend_transport_options = {"global_keyprefix": "b:"}');
@@ -24,26 +24,26 @@ test('client settings for a Redis in the cluster have both prefixes and one forw
   ]);
 });
 
-test('client settings for RabbitMQ have no key prefix, and forward a separate port', () => {
+test('the Celery client settings printed for RabbitMQ have no broker key prefix, and forward separate ports for broker and results', () => {
   const text = textFor({ broker: 'amqp://user:s3cret@rabbit.data.svc/demo', results: redis, resultKeyPrefix: 'b:' });
   expect(text).not.toContain('broker_transport_options');
   expect(text).toMatch(/service\/rabbit 16379:5672.*\n.*service\/redis 16380:6379/);
   expect(text).toMatch(/BROKER_URL=.*localhost:16379.*\n.*RESULT_BACKEND=.*localhost:16380/);
 });
 
-test('a server outside the cluster without prefixes needs only the URLs', () => {
+test('the Celery client settings printed for a Redis outside the cluster, without key prefixes, contain only the URLs', () => {
   const url = 'redis://:s3cret@redis.example:6379/0';
   expect(textFor({ broker: url, results: url })).not.toMatch(/transport_options|port-forward|localhost|5\.3/);
 });
 
-test('a server with TLS is not forwarded, since its certificate would not match', () => {
+test('the Celery client settings printed for a Redis with TLS suggest no port-forward, since the certificate would not match', () => {
   const url = redis.replace('redis:', 'rediss:');
   const text = textFor({ broker: url, results: url });
   expect(text).toContain('broker_use_ssl');
   expect(text).not.toContain('localhost');
 });
 
-test('client settings include Sentinels and priority lists among the transport options', () => {
+test('the printed Celery client settings include Sentinel and priority settings among the transport options', () => {
   const url = 'sentinel://:s3cret@sentinel.data.svc:26379/0';
   const keys = { masterName: 'main', sentinelPassword: 's3cret', prioritySeparator: ':', prioritySteps: '0,5' };
   const text = textFor({ broker: url, results: url, ...keys });
@@ -53,7 +53,7 @@ test('client settings include Sentinels and priority lists among the transport o
   expect(text).not.toContain('port-forward');
 });
 
-test('an app with its own result store gets only the settings of the broker', () => {
+test('the Celery client settings printed for an app with its own result backend cover only the broker', () => {
   const results = 'rediss://:s3cret@results.data.svc:6379/0';
   const text = textFor({ broker: redis, results, keyPrefix: 'a:', resultKeyPrefix: 'b:' }, true);
   expect(text).toContain('broker_transport_options = {"global_keyprefix": "a:"}');

@@ -5,7 +5,7 @@ import { parseRedisAddress } from '#core/connection/redis-address.ts';
 
 const url = 'redis://user:s3cret@redis.prod:6380/2';
 
-describe('the URL of a Redis', () => {
+describe('a Redis URL', () => {
   const plain = { tls: false, host: 'redis', port: 6379, db: 0 };
   test.each([
     { why: 'the minimal form', text: 'redis://redis', want: plain },
@@ -28,7 +28,7 @@ describe('the URL of a Redis', () => {
     { why: 'two slashes at the end', text: 'redis://redis:6379//', want: plain },
     { why: 'a slash after the database', text: 'redis://redis/3/', want: { ...plain, db: 3 } },
     { why: 'capitals in the host', text: 'redis://Redis', want: plain },
-  ])('is parsed: $why', ({ text, want }) => {
+  ])('is parsed into its parts: $why', ({ text, want }) => {
     expect(parseRedisAddress(text)).toEqual({ ok: true, value: want });
   });
 
@@ -58,16 +58,16 @@ describe('the URL of a Redis', () => {
     { text: 'redis://:a/b@redis', says: 'is not a URL' },
     { text: 'redis://redis:0', says: 'names port 0' },
     { text: 'redis://redis:70000', says: 'is not a URL' },
-  ])('refuses $text', ({ text, says }) => {
+  ])('is rejected with an explanation if it is invalid or unsupported: $text', ({ text, says }) => {
     const parsed = parseRedisAddress(text);
     expect(parsed.ok ? 'taken' : parsed.error).toContain(says);
   });
 });
 
-describe('the data of a connection Secret', () => {
+describe('the Secret that configures the broker and result backend', () => {
   const address = { tls: false, host: 'redis.prod', port: 6380, db: 2, username: 'user', password: 's3cret' };
 
-  test('needs only two URLs', () => {
+  test('needs only the broker URL and the result backend URL', () => {
     expect(parseConnection({ broker: url, results: url })).toEqual({
       ok: true,
       value: {
@@ -81,7 +81,7 @@ describe('the data of a connection Secret', () => {
     });
   });
 
-  test('may give the operator its own account, and the keys a prefix', () => {
+  test('may give the operator its own account, and set prefixes for Redis keys', () => {
     const ca = '-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n';
     const parsed = parseConnection({
       broker: url,
@@ -107,7 +107,7 @@ describe('the data of a connection Secret', () => {
     { data: { prioritySteps: '0,1,2' }, lists: { steps: [0, 1, 2] } },
     { data: { prioritySteps: '[0, 5, 9]\n', prioritySeparator: ':' }, lists: { steps: [0, 5, 9], separator: ':' } },
     { data: { prioritySeparator: ':' }, lists: { separator: ':' } },
-  ])('may set the priority lists that its Celery apps use: $data', ({ data, lists }) => {
+  ])('may set the Redis priority steps and separator that its Celery apps use: $data', ({ data, lists }) => {
     const parsed = parseConnection({ broker: url, results: url, ...data });
     expect(parsed.ok && parsed.value.priorityLists).toEqual(lists);
   });
@@ -151,19 +151,19 @@ describe('the data of a connection Secret', () => {
       data: { broker: url, results: 'redis://other' },
       says: 'key results names the host other, which this operator is not allowed to connect to',
     },
-  ])('is refused for $why, without revealing a secret', ({ data, says }) => {
+  ])('is rejected if it is invalid, without revealing a password: $why', ({ data, says }) => {
     const parsed = parseConnection(data, { allowedHosts: ['redis.prod', 'r'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
   });
 });
 
-describe('a connection with RabbitMQ', () => {
+describe('a connection Secret with RabbitMQ as the broker', () => {
   const broker = 'amqps://user:s3cret@rabbit.prod/team';
   const redis = { tls: false, host: 'redis.prod', port: 6380, db: 2, username: 'user', password: 's3cret' };
   const amqp = { tls: true, host: 'rabbit.prod', port: 5671, vhost: 'team', username: 'user', password: 's3cret' };
 
-  test('keeps its in-flight record in the Redis of the results', () => {
+  test("uses the result backend's Redis to track which messages workers hold", () => {
     expect(parseConnection({ broker, results: url, resultKeyPrefix: 'a:' })).toEqual({
       ok: true,
       value: {
@@ -187,12 +187,12 @@ describe('a connection with RabbitMQ', () => {
     });
   });
 
-  test('may forbid the operator to connect to special addresses', () => {
+  test('makes the operator refuse special addresses such as loopback when allowed hosts are configured', () => {
     const parsed = parseConnection({ broker, results: url }, { allowedHosts: ['*.prod'] });
     expect(parsed).toMatchObject({ ok: true, value: { amqp: { isGuarded: true }, broker: { isGuarded: true } } });
   });
 
-  test('may name the management API', () => {
+  test("may name RabbitMQ's management API", () => {
     const parsed = (management: string): unknown => parseConnection({ broker, results: url, management });
     const address = { tls: false, host: 'rabbit.prod', port: 15672, path: '' };
     expect(parsed('http://rabbit.prod:15672/')).toMatchObject({ ok: true, value: { management: address } });
@@ -237,14 +237,14 @@ describe('a connection with RabbitMQ', () => {
       data: { broker: 'amqp://other', results: url },
       says: 'key broker names the host other, which this operator is not allowed',
     },
-  ])('is refused for $data, without revealing a secret', ({ data, says }) => {
+  ])('is rejected if it is invalid, without revealing a password: $data', ({ data, says }) => {
     const parsed = parseConnection(data, { allowedHosts: ['redis.prod', 'rabbit.prod', 'r'] });
     expect(parsed.ok ? 'taken' : parsed.error.message).toContain(says);
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
   });
 });
 
-describe('allowed hosts', () => {
+describe('in the list of hosts that the operator may connect to', () => {
   test.each([
     { pattern: 'redis.prod', host: 'redis.prod', allowed: true },
     { pattern: 'redis.prod', host: 'xredis.prod', allowed: false },
@@ -263,15 +263,18 @@ describe('allowed hosts', () => {
     { pattern: '*', host: '::ffff:7f00:1', allowed: false },
     { pattern: '127.0.0.1', host: '127.0.0.1', allowed: true },
     { pattern: '[2001:db8::1]:6379', host: '2001:db8::1', allowed: true },
-  ])('whether the pattern $pattern allows $host is $allowed', ({ pattern, host, allowed }) => {
-    expect(isAllowedHost({ host, port: 6379 }, [pattern])).toBe(allowed);
-  });
+  ])(
+    'a pattern allows only the hosts that match it: $pattern for $host gives $allowed',
+    ({ pattern, host, allowed }) => {
+      expect(isAllowedHost({ host, port: 6379 }, [pattern])).toBe(allowed);
+    },
+  );
 
   test('an empty list allows nothing', () => {
     expect(isAllowedHost({ host: 'redis', port: 6379 }, [])).toBe(false);
   });
 
-  test('* does not allow loopback in any other spelling', () => {
+  test('`*` does not allow loopback, however the address is spelled', () => {
     for (const host of [
       '2130706433',
       '0x7f.1',

@@ -11,7 +11,7 @@ test.each([
   [['add'], { args: "['a']" }, "--args ['a'] is not a list in JSON"],
   [['add'], { kwargs: '[1]' }, '--kwargs [1] is not an object in JSON'],
 ])(
-  'call with the arguments %j and the options %j is refused, and creates no Workflow',
+  '`kubectl arpeggio call` rejects invalid input, and creates no Workflow: arguments %j, options %j',
   async (words, options, says) => {
     const asked: unknown[] = [];
     const { code, err } = await performed(callTask, { words, options, answer: (request) => void asked.push(request) });
@@ -20,7 +20,7 @@ test.each([
   },
 );
 
-test('call in a namespace without queues makes no Workflow that would wait for ever', async () => {
+test('`kubectl arpeggio call` in a namespace without TaskQueues fails instead of creating a Workflow that would wait for ever', async () => {
   const methods: string[] = [];
   const answer = ({ method }: KubeRequest): object => {
     methods.push(method);
@@ -31,7 +31,7 @@ test('call in a namespace without queues makes no Workflow that would wait for e
   expect(err).toMatch(/^namespace ml has no TaskQueue; .* with -n/);
 });
 
-test('call proceeds for a user who may not list queues, and points to -n if the namespace is missing', async () => {
+test('`kubectl arpeggio call` proceeds for a user who may not list TaskQueues, and suggests `-n` if the namespace is missing', async () => {
   const answer = ({ method }: KubeRequest): never => {
     throw method === 'GET' ? new KubeError('Forbidden', 'no') : new KubeError('NotFound', 'namespaces "ml" not found');
   };

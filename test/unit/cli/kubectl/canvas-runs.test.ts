@@ -6,7 +6,7 @@ test.each([
   [{ workflowAfter: '10s' }, 'warning: runs without a Workflow are not shown: the data API is not installed\n'],
   [{}, ''],
 ])(
-  'without the data API, a queue with canvases: %j decides whether one warning says that runs may be missing',
+  "without the operator's data API, `kubectl arpeggio why` warns of unlisted runs only if a queue sets `workflowAfter` (canvases: %j)",
   async (canvases, warning) => {
     const answer = ({ path }: { readonly path: string }): object | undefined => {
       if (path.includes('canvasruns')) return undefined;

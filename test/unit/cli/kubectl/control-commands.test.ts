@@ -39,14 +39,14 @@ async function changed(perform: CommandHandler, words: readonly string[], option
   return refusal === undefined ? bodies : [refusal, bodies.length];
 }
 
-test('a command on several runs changes none of them if one cannot be changed', async () => {
+test('`kubectl arpeggio cancel` or `suspend` on several runs changes no run if one of them has already ended', async () => {
   const ended = 'done has ended already: Succeeded';
   expect(await changed(cancelRuns, ['runs', 'done'])).toEqual([ended, 0]);
   expect(await changed(suspendObjects, ['runs', 'done'])).toEqual([ended, 0]);
   expect(await changed(cancelRuns, ['runs'])).toEqual([{ cancel: true }]);
 });
 
-test('retrying a run whose deadline has passed needs a new deadline', async () => {
+test('`kubectl arpeggio retry` needs a new `--deadline` for a run whose deadline has passed', async () => {
   expect(await changed(retryRuns, ['failed'])).toEqual([{ retryFailed: 1 }]);
   const refusal = [expect.stringContaining('remove it with --deadline none') as string, 0];
   expect(await changed(retryRuns, ['late'])).toEqual(refusal);
@@ -55,7 +55,7 @@ test('retrying a run whose deadline has passed needs a new deadline', async () =
   expect(await changed(retryRuns, ['late'], { deadline: 'none' })).toEqual([{ retryFailed: 1, deadline: null }]);
 });
 
-test('--watch follows each of several runs, and fails if one of them fails', async () => {
+test('`kubectl arpeggio retry --watch` follows each of several runs, and fails if any run fails', async () => {
   const retried = new Set<string>();
   const answer = ({ method, path }: KubeRequest): object => {
     const name = path.split('/').at(-1) ?? '';

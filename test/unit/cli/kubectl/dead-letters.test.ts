@@ -24,14 +24,14 @@ async function dropped(words: readonly string[], options: object) {
   return { code, out, err };
 }
 
-test('a dead letter that has disappeared meanwhile does not keep the others from being dropped', async () => {
+test('`kubectl arpeggio dead drop` still drops the other dead letters if one has disappeared meanwhile', async () => {
   const out = ['a was dropped\n', 'c was dropped\n'];
   expect(await dropped([], { all: true })).toEqual({ code: 0, out, err: [] });
   // Whoever gives a name may have misspelt it.
   expect(await dropped(['a', 'b', 'c'], {})).toEqual({ code: 1, out, err: ['b: there is no such dead letter\n'] });
 });
 
-test('dead list --queue lists the dead letters of that queue', async () => {
+test('`kubectl arpeggio dead list --queue` lists the dead letters of that queue', async () => {
   const selectors: unknown[] = [];
   const answer = ({ query }: KubeRequest): object => {
     selectors.push(query?.['labelSelector']);
@@ -45,6 +45,9 @@ test.each([
   [[], { all: true, allNamespaces: true }, '-A is only for dead list'],
   [[], { all: true, output: 'json' }, '-o is only for dead list'],
   [['a'], { queue: 'mail' }, 'not both'],
-])('dead drop %j with %j is refused', async (names, options, says) => {
-  await expect(dropped(names, options)).rejects.toThrow(says);
-});
+])(
+  '`kubectl arpeggio dead drop` rejects options that do not apply or that conflict: names %j, options %j',
+  async (names, options, says) => {
+    await expect(dropped(names, options)).rejects.toThrow(says);
+  },
+);

@@ -17,16 +17,16 @@ async function findings(forbidden: string, options: object = {}): Promise<string
   return (await performed(runDoctor, { answer, options })).out;
 }
 
-test("doctor does not mistake a tenant's pod with the operator's labels for the operator", async () => {
+test("`kubectl arpeggio doctor` does not mistake a tenant's pod with the operator's labels for the operator", async () => {
   expect(await findings('nothing')).toMatch(/Bad +operator: there is no operator pod in namespace tools/);
   expect(await findings('apiservices')).toMatch(/Unknown +operator: .*arpeggio-system.*--arpeggio-namespace/);
 });
 
-test('doctor does not report queues as healthy if it cannot list them', async () => {
+test('`kubectl arpeggio doctor` does not report queues as healthy if it cannot list them', async () => {
   expect(await findings('taskqueues')).toMatch(/Unknown +queues: .*you may not/);
 });
 
-test('doctor -A examines the pools of all namespaces', async () => {
+test('`kubectl arpeggio doctor -A` examines the WorkerPools of all namespaces', async () => {
   expect(await findings('v1alpha1/workerpools', { allNamespaces: true })).toMatch(/Unknown +pools/);
 });
 
@@ -37,25 +37,28 @@ test.each([
   },
   { reason: 'TooManyRuns', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
   { reason: 'OperatorFull', line: /Bad +queue\/flows: .*new canvases in TaskQueue flows have to wait: the bound/ },
-])('doctor names a queue that holds canvases back with $reason', async ({ reason, line }) => {
-  const conditions = [
-    { type: 'Ready', status: 'True', reason: 'Ready', message: '' },
-    { type: 'TakesCanvases', status: 'False', reason, message: 'the bound' },
-  ];
-  const queue = {
-    metadata: { name: 'flows', namespace: 'ml' },
-    spec: { connection: 'arpeggio', canvases: { maxRunning: 5 } },
-    status: { conditions, waiting: reason === 'OperatorFull' ? 0 : 3 },
-  };
-  const answer = ({ path }: KubeRequest): object => listOf(path.endsWith('/taskqueues') ? [queue] : []);
-  const forbidden = (request: KubeRequest): object => {
-    if (/apiservices|reviews/.test(request.path)) throw new KubeError('Forbidden', 'you may not');
-    return answer(request);
-  };
-  expect((await performed(runDoctor, { answer: forbidden })).out).toMatch(line);
-});
+])(
+  '`kubectl arpeggio doctor` reports a queue in which new canvases have to wait, for the reason $reason',
+  async ({ reason, line }) => {
+    const conditions = [
+      { type: 'Ready', status: 'True', reason: 'Ready', message: '' },
+      { type: 'TakesCanvases', status: 'False', reason, message: 'the bound' },
+    ];
+    const queue = {
+      metadata: { name: 'flows', namespace: 'ml' },
+      spec: { connection: 'arpeggio', canvases: { maxRunning: 5 } },
+      status: { conditions, waiting: reason === 'OperatorFull' ? 0 : 3 },
+    };
+    const answer = ({ path }: KubeRequest): object => listOf(path.endsWith('/taskqueues') ? [queue] : []);
+    const forbidden = (request: KubeRequest): object => {
+      if (/apiservices|reviews/.test(request.path)) throw new KubeError('Forbidden', 'you may not');
+      return answer(request);
+    };
+    expect((await performed(runDoctor, { answer: forbidden })).out).toMatch(line);
+  },
+);
 
-test('doctor names a Redis without a memory limit once for its connection', async () => {
+test('`kubectl arpeggio doctor` reports a Redis without a memory limit once, however many queues use it', async () => {
   const memory = { type: 'RedisMemoryAvailable', status: 'Unknown', reason: 'NoMemoryLimit', message: 'set maxmemory' };
   // The operator has not judged the first queue yet.
   const queues = [[], [memory], [memory]].map((conditions, at) => ({
@@ -75,26 +78,29 @@ test.each([
   { pools: 'share a Redis', ids: ['a', 'a'], maxClients: 1_000, isWarned: true },
   { pools: 'have their own', ids: ['a', 'b'], maxClients: 1_000, isWarned: false },
   { pools: 'share one that hides its limit', ids: ['a', 'a'], maxClients: undefined, isWarned: false },
-])('pools that $pools get a warning about maxclients: $isWarned', async ({ ids, maxClients, isWarned }) => {
-  const queues = ids.map((id, at) => ({
-    metadata: { name: 'work', namespace: `team-${at}` },
-    spec: { connection: 'main' },
-    status: { redisServers: [{ address: `name-${at}:6379`, id, roles: ['Broker', 'Results'], maxClients }] },
-  }));
-  const pools = [{ replicas: 40 }, { autoscaling: { maxReplicas: 50 } }].map((size, at) => ({
-    metadata: queues[at]?.metadata,
-    spec: { runtime: 'Celery', queues: ['work'], concurrency: 2, ...size },
-  }));
-  const answer = ({ path }: KubeRequest): object => {
-    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
-    return listOf(path.endsWith('/taskqueues') ? queues : path.endsWith('/workerpools') ? pools : []);
-  };
-  const { out } = await performed(runDoctor, { answer, options: { allNamespaces: true } });
-  const warning = /Note +Redis name-1:6379: its maxclients is 1000, .* may need 1620 .*team-1\/work: 50 × 18/;
-  expect(out.match(/.*maxclients.*/g) ?? []).toEqual(isWarned ? [expect.stringMatching(warning)] : []);
-});
+])(
+  "`kubectl arpeggio doctor` warns if WorkerPools together may exceed a Redis's `maxclients`: pools that $pools, warned: $isWarned",
+  async ({ ids, maxClients, isWarned }) => {
+    const queues = ids.map((id, at) => ({
+      metadata: { name: 'work', namespace: `team-${at}` },
+      spec: { connection: 'main' },
+      status: { redisServers: [{ address: `name-${at}:6379`, id, roles: ['Broker', 'Results'], maxClients }] },
+    }));
+    const pools = [{ replicas: 40 }, { autoscaling: { maxReplicas: 50 } }].map((size, at) => ({
+      metadata: queues[at]?.metadata,
+      spec: { runtime: 'Celery', queues: ['work'], concurrency: 2, ...size },
+    }));
+    const answer = ({ path }: KubeRequest): object => {
+      if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+      return listOf(path.endsWith('/taskqueues') ? queues : path.endsWith('/workerpools') ? pools : []);
+    };
+    const { out } = await performed(runDoctor, { answer, options: { allNamespaces: true } });
+    const warning = /Note +Redis name-1:6379: its maxclients is 1000, .* may need 1620 .*team-1\/work: 50 × 18/;
+    expect(out.match(/.*maxclients.*/g) ?? []).toEqual(isWarned ? [expect.stringMatching(warning)] : []);
+  },
+);
 
-test('doctor names a task whose worker died once for each cause, even if nothing is broken now', async () => {
+test('`kubectl arpeggio doctor` reports a task whose workers died, once for each cause, even if nothing is broken now', async () => {
   const failures = [
     ['WorkerLost', 'out of memory (limit 1Gi): the worker restarted while the task was running'],
     ['PoisonMessage', 'out of memory (limit 1Gi): 3 workers died'],
@@ -117,7 +123,7 @@ test('doctor names a task whose worker died once for each cause, even if nothing
   );
 });
 
-test('doctor lists the tasks that failed within the last hour in one Note, unless they were retried', async () => {
+test('`kubectl arpeggio doctor` lists the tasks that failed within the last hour in one note, unless they were retried', async () => {
   const failures = [
     { task: 'invoice', errorType: 'NotRegistered', state: 'Failed', minutes: 15 },
     { task: 'count', errorType: 'EncodeError', state: 'Failed', minutes: 5 },
@@ -154,7 +160,7 @@ function examineRuns(runs: readonly object[]): ReturnType<typeof performed> {
   return performed(runDoctor, { answer });
 }
 
-test('doctor lists the Workflows that failed within the last day in one Note for each cause', async () => {
+test('`kubectl arpeggio doctor` lists the Workflows that failed within the last day, in one note for each cause', async () => {
   const { out, code } = await examineRuns([
     endedRun('earlier', 'Failed', 'no disk', 3),
     endedRun('latest', 'Failed', 'no disk', 1),
@@ -170,7 +176,7 @@ test('doctor lists the Workflows that failed within the last day in one Note for
   expect(code).toBe(0);
 });
 
-test('doctor names the latest of many different failures, and counts the rest', async () => {
+test('`kubectl arpeggio doctor` lists the latest of many different Workflow failures, and counts the rest', async () => {
   const { out } = await examineRuns(
     Array.from({ length: 30 }, (_, at) => endedRun(`r${at}`, 'Failed', `e${at}`, at / 2)),
   );
@@ -178,7 +184,7 @@ test('doctor names the latest of many different failures, and counts the rest', 
   expect(out).toContain('workflow/r10: e10; in addition, 19 runs failed with other errors');
 });
 
-test('doctor counts parked tasks without reporting a fault, also for a user who may not see their keys', async () => {
+test('`kubectl arpeggio doctor` reports tasks that wait for a `perKey` limit as healthy, even to a user who may not see their keys', async () => {
   const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
   const queue = {
     metadata: { name: 'reports', namespace: 'ml' },
@@ -239,11 +245,14 @@ test.each([
   },
   { given: { status: { waiting: undefined } }, code: 1, says: /Unknown +queue\/mail: the operator has not counted/ },
   { given: { heartbeatAgeMs: 120_000 }, code: 1, says: /Bad +operator: no operator is running .* 2m\w* old/ },
-])('doctor exits with 0 only if it knows that everything is healthy: $says', async ({ given, code, says }) => {
-  expect(await examineAsTenant(given)).toMatchObject({ code, out: expect.stringMatching(says) as string });
-});
+])(
+  '`kubectl arpeggio doctor` exits with 0 only if it knows that everything is healthy: $says',
+  async ({ given, code, says }) => {
+    expect(await examineAsTenant(given)).toMatchObject({ code, out: expect.stringMatching(says) as string });
+  },
+);
 
-test('doctor does not blame a task that ran beside others when the worker ran out of memory', async () => {
+test('`kubectl arpeggio doctor` suggests `maxMemoryPerChild` for a task whose worker ran out of memory while running other tasks too', async () => {
   const examples = [{ error: "WorkerLost('out of memory (limit 1Gi): the worker restarted')" }];
   const metadata = { name: 'f', namespace: 'ml' };
   const failure = { metadata, task: 'mail', errorType: 'WorkerLost', examples, lastSeenTime: '2020-01-01T00:00:00Z' };
@@ -254,7 +263,7 @@ test('doctor does not blame a task that ran beside others when the worker ran ou
   expect((await performed(runDoctor, { answer })).out).toMatch(/task\/mail: .* set maxMemoryPerChild/);
 });
 
-test('doctor names each wrong clock once, with its offset', async () => {
+test('`kubectl arpeggio doctor` reports each wrong clock in the cluster once, with its offset', async () => {
   const clockOffsetSeconds = { redis: -90, operator: 7, apiServer: 3_600 };
   const queues = ['a', 'b'].map((name) => ({
     metadata: { name, namespace: 'ml' },
@@ -300,10 +309,13 @@ test.each([
   ['Note', ['AcknowledgedEarly', 'JsonRefused', 'BroadcastsMissed']],
   ['Bad', ['ClientsSendElsewhere']],
   ['Bad', ['AcknowledgedEarly', 'PrefixDiffers']],
-])('an unsafe setting is Bad only if ordinary calls cannot work: %s for %j', async (state, reasons) => {
-  const condition = judgeSettingsSafe(Object.fromEntries(reasons.map((reason) => [reason, ['x']]))) ?? {};
-  expect(await findingsAbout({}, [condition])).toMatch(new RegExp(`${state} +pool/work: `));
-});
+])(
+  '`kubectl arpeggio doctor` rates an unsafe Celery setting as Bad only if ordinary task calls cannot work: %s for %j',
+  async (state, reasons) => {
+    const condition = judgeSettingsSafe(Object.fromEntries(reasons.map((reason) => [reason, ['x']]))) ?? {};
+    expect(await findingsAbout({}, [condition])).toMatch(new RegExp(`${state} +pool/work: `));
+  },
+);
 
 const longTask = { queue: 'work', task: 'train', taskIds: ['a'], count: 1, total: 1, percentOfPool: 100 };
 const storeDown = { ...ready, reason: 'ValueStoreUnavailable', message: 'the store refuses connections' };
@@ -313,13 +325,16 @@ test.each([
   ['a burst', { waiting: 50, diagnoses: [{ cause: 'Burst', count: 50 }] }],
   ['a task whose usual time is unknown', { waiting: 1, diagnoses: [{ cause: 'TaskRunsLong', ...longTask }] }],
   ['a store that no step of the queue may need', { conditions: [storeDown] }],
-])('doctor reports %s only as a Note, because there is no sign of harm', async (_, status) => {
-  const printed = await findingsAbout(status);
-  expect(printed).toMatch(/Note +(queue|pool)\/work/);
-  expect(printed).not.toMatch(/Bad +(queue|pool)/);
-});
+])(
+  '`kubectl arpeggio doctor` reports a harmless condition of a queue as a note, not as a fault: %s',
+  async (_, status) => {
+    const printed = await findingsAbout(status);
+    expect(printed).toMatch(/Note +(queue|pool)\/work/);
+    expect(printed).not.toMatch(/Bad +(queue|pool)/);
+  },
+);
 
-test('doctor does not report a long task as hung while the value store is down', async () => {
+test('`kubectl arpeggio doctor` does not report a slow task as hung while the store for large arguments and results is down', async () => {
   const diagnoses = [{ cause: 'TaskOverdue', usualMs: 1_000, ...longTask }];
   expect(await findingsAbout({ waiting: 1, diagnoses })).toContain('probably hung');
   const printed = await findingsAbout({ waiting: 1, diagnoses, conditions: [storeDown] });
@@ -333,20 +348,23 @@ test.each([
   { state: 'Bad', when: 'its name looks misspelt', more: { nearest: 'mails' } },
   { state: 'Note', when: 'it may hold dead letters', more: { nearest: 'mails', countOnly: true } },
   { state: 'Note', when: 'it may belong to another app', named: ['mail-v2'] },
-])('a queue with waiting tasks and no TaskQueue is $state if $when', async (row) => {
-  const { state, named = [], more = {}, kept = 'True' } = row;
-  const metadata = { name: 'work', namespace: 'ml' };
-  const conditions = [ready, { type: 'MessagesKept', status: kept, reason: '', message: '' }];
-  const queue = { metadata, spec: { connection: 'arpeggio' }, status: { conditions, waiting: 0 } };
-  const safe = judgeSettingsSafe({ AcknowledgedEarly: ['x'], QueueMissing: named, BroadcastsMissed: ['y'] });
-  const pool = { metadata, spec: { queues: ['work'], replicas: 1 }, status: { conditions: [ready, safe] } };
-  const backlog = { metadata, queueName: 'mail', stray: { connection: 'arpeggio', waiting: 2, ...more } };
-  const answer = ({ path, query }: KubeRequest): object => {
-    if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
-    const asked = JSON.stringify(query ?? {});
-    if (asked.includes(kept === 'True' ? 'arpeggio.dev/stray' : 'stray:mail')) return listOf([backlog]);
-    return listOf(path.endsWith('/taskqueues') ? [queue] : path.endsWith('/workerpools') ? [pool] : []);
-  };
-  const { out } = await performed(runDoctor, { answer });
-  expect(out.match(/\w+(?= +queue mail: 2 tasks wait)/g)).toEqual([state]);
-});
+])(
+  '`kubectl arpeggio doctor` rates a broker queue with waiting tasks and no TaskQueue as $state if $when',
+  async (row) => {
+    const { state, named = [], more = {}, kept = 'True' } = row;
+    const metadata = { name: 'work', namespace: 'ml' };
+    const conditions = [ready, { type: 'MessagesKept', status: kept, reason: '', message: '' }];
+    const queue = { metadata, spec: { connection: 'arpeggio' }, status: { conditions, waiting: 0 } };
+    const safe = judgeSettingsSafe({ AcknowledgedEarly: ['x'], QueueMissing: named, BroadcastsMissed: ['y'] });
+    const pool = { metadata, spec: { queues: ['work'], replicas: 1 }, status: { conditions: [ready, safe] } };
+    const backlog = { metadata, queueName: 'mail', stray: { connection: 'arpeggio', waiting: 2, ...more } };
+    const answer = ({ path, query }: KubeRequest): object => {
+      if (/apiservices|reviews/.test(path)) throw new KubeError('Forbidden', 'you may not');
+      const asked = JSON.stringify(query ?? {});
+      if (asked.includes(kept === 'True' ? 'arpeggio.dev/stray' : 'stray:mail')) return listOf([backlog]);
+      return listOf(path.endsWith('/taskqueues') ? [queue] : path.endsWith('/workerpools') ? [pool] : []);
+    };
+    const { out } = await performed(runDoctor, { answer });
+    expect(out.match(/\w+(?= +queue mail: 2 tasks wait)/g)).toEqual([state]);
+  },
+);

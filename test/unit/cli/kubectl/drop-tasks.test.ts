@@ -16,7 +16,7 @@ function drop(served: readonly string[] | undefined, options: object = {}) {
   return performed((call) => dropTasks(call, ['a']), { answer, options });
 }
 
-test('dropping tasks from a queue without a pool warns that callers on rpc:// are not notified', async () => {
+test('`kubectl arpeggio tasks drop` on a queue without a WorkerPool warns that callers on rpc:// are not notified', async () => {
   const { code, err } = await drop(['other']);
   expect(code).toBe(0);
   expect(err).toMatch(/^no WorkerPool serves TaskQueue mail, .*rpc:\/\/, is not told\n$/);
@@ -26,6 +26,9 @@ test.each([
   ['a pool serves the queue', ['mail'], {}],
   ['the pools cannot be listed', undefined, {}],
   ['it is a dry run', ['other'], { dryRun: true }],
-])('a drop does not warn of callers if %s', async (_when, served, options) => {
-  expect(await drop(served, options)).toMatchObject({ code: 0, err: '' });
-});
+])(
+  '`kubectl arpeggio tasks drop` gives no warning about unnotified rpc:// callers if %s',
+  async (_when, served, options) => {
+    expect(await drop(served, options)).toMatchObject({ code: 0, err: '' });
+  },
+);

@@ -11,7 +11,7 @@ const log = [
   ...[2, 3, 4].map((second) => `${at(second)} ${JSON.stringify({ level: 'info', msg: 'of another run' })}`),
 ];
 
-test('following a pod does not reread a log that has ended', async () => {
+test("following a pod's log does not read the whole log again after its stream has ended", async () => {
   const asked: unknown[] = [];
   const client = {
     call: async () => Promise.resolve(JSON.stringify({ metadata: {}, items: [{ metadata: { name: 'cpu-1' } }] })),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { labelsOfCopy, stemOf } from '#core/resources/workflow/copy-of-run.ts';
 
-test('a resubmitted run keeps its base name, and gets a new suffix in place of the earlier one', () => {
+test("`kubectl arpeggio resubmit` bases the new run's name on the old name without its generated suffix", () => {
   expect(['nightly', 'nightly-x7k2p', 'model-train', 'load-2026'].map(stemOf)).toEqual([
     'nightly',
     'nightly',
@@ -10,7 +10,7 @@ test('a resubmitted run keeps its base name, and gets a new suffix in place of t
   ]);
 });
 
-test('a copy keeps the labels of its team, and none by which Argo CD, Flux or Helm would delete it', () => {
+test("`kubectl arpeggio resubmit` copies a Workflow's own labels, but not labels that would make Argo CD, Flux or Helm delete the copy", () => {
   const managed = {
     'app.kubernetes.io/instance': 'shop',
     'app.kubernetes.io/managed-by': 'Helm',

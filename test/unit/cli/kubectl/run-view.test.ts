@@ -25,7 +25,7 @@ function view(of: Workflow, tasks: readonly WorkflowTaskFields[] = [], maxLines 
   return renderRunView({ workflow: of, tasks, around: {} }, { style: plain, maxLines, nowMs: Date.parse(at(90)) });
 }
 
-describe('the view of one run', () => {
+describe('the tree that `kubectl arpeggio` shows for a workflow run', () => {
   test('shows the state of each step in one word, and the error of the failed step', () => {
     const conditions = [
       {
@@ -55,7 +55,7 @@ describe('the view of one run', () => {
     ]);
   });
 
-  test('says that nothing failed within a map that had no items', () => {
+  test('shows the steps inside a map without items as skipped, and gives the empty map as the reason', () => {
     const spec = { map: { over: [], each: { chain: [{ task: 'list' }, { map: { task: 'read' } }] } } };
     const steps = [
       { id: 0, path: 'spec', state: 'Succeeded', progress: '0/0' },
@@ -75,7 +75,7 @@ describe('the view of one run', () => {
       failures: [{ step: 0, path: 'spec', type: 'TooManyFailures' }],
       says: 'more members failed than maxFailures allows',
     },
-  ])('explains a skipped step: $says', ({ first, failures, says }) => {
+  ])('explains why a step was skipped: $says', ({ first, failures, says }) => {
     const steps = [first, 'Skipped'].map((state, at) => ({ id: at + 1, path: `spec.group[${at}]`, state }));
     const spec = {
       group: [
@@ -86,7 +86,7 @@ describe('the view of one run', () => {
     expect(view(workflow(spec, { state: 'Failed', steps, failures })).join('\n')).toContain(`Skipped  ${says}`);
   });
 
-  test('collapses a wide group, and counts the hidden members', () => {
+  test('collapses a large group, and counts the hidden tasks', () => {
     const group = Array.from({ length: 300 }, () => ({ task: 'load' }));
     const tasks = group.map((_, index) => ({
       workflow: 'nightly',
@@ -102,7 +102,7 @@ describe('the view of one run', () => {
     expect(lines.find((line) => line.includes('more'))).toMatch(/… 29\d more {2}29\d Succeeded/);
   });
 
-  test('does not blame the workers for a held task of a map that waits for the same call elsewhere', () => {
+  test('shows a cached task that waits for an identical call in another run as not yet sent, instead of as waiting for a worker', () => {
     const spec = { map: { range: 1, each: { chain: [{ task: 'embed', cache: { ttl: '1h' } }] } } };
     const steps = [{ id: 0, path: 'spec', state: 'Running', progress: '0/1', waitsFor: 'earlier' }];
     const held = { workflow: 'nightly', step: 2, path: 'spec.map.each.chain[0]', task: 'embed', attempt: 0 };
@@ -112,13 +112,13 @@ describe('the view of one run', () => {
     );
   });
 
-  test('says how many of the ended members of a map failed or were cancelled', () => {
+  test("says how many of a map's items failed or were cancelled", () => {
     const steps = [{ id: 0, path: 'spec', state: 'Failed', progress: '7/9', failed: 2, cancelled: 4 }];
     const lines = view(workflow({ map: { task: 'embed', range: 9 } }, { state: 'Failed', steps }), []);
     expect(lines.find((line) => line.includes('embed'))).toContain('7/9  2 failed  4 cancelled');
   });
 
-  test('names the step that takes longest', () => {
+  test('marks the slowest step', () => {
     const task = { workflow: 'nightly', attempt: 0, task: 'load' };
     const tasks = [
       { ...task, step: 1, path: 'spec.chain[0]', state: 'Succeeded', startedAt: at(0), finishedAt: at(5) },
@@ -131,24 +131,27 @@ describe('the view of one run', () => {
   test.each([
     { listed: 2, marked: [expect.stringMatching(/map.*2\/2 +8s +\(slowest\)/)] },
     { listed: 1, marked: [] },
-  ])('compares a map by the time of all its members, if $listed of 2 are listed', ({ listed, marked }) => {
-    const timed = (path: string, from: number, to: number) => ({
-      workflow: 'nightly',
-      attempt: 0,
-      task: 'load',
-      step: 1,
-      state: 'Succeeded',
-      path,
-      startedAt: at(from),
-      finishedAt: at(to),
-    });
-    const members = [timed('spec.chain[1].map', 2, 6), timed('spec.chain[1].map', 6, 10)].slice(0, listed);
-    const tasks = [timed('spec.chain[0]', 0, 2), ...members, timed('spec.chain[2]', 10, 11)];
-    const spec = { chain: [{ task: 'load' }, { map: { task: 'load', range: 2 } }, { task: 'load' }] };
-    const steps = [{ id: 2, path: 'spec.chain[1]', state: 'Succeeded', progress: '2/2' }];
-    const lines = view(workflow(spec, { state: 'Succeeded', steps }), tasks);
-    expect(lines.filter((line) => line.includes('slowest'))).toEqual(marked);
-  });
+  ])(
+    'marks a map as the slowest step only if the times of all its items are known ($listed of 2 known)',
+    ({ listed, marked }) => {
+      const timed = (path: string, from: number, to: number) => ({
+        workflow: 'nightly',
+        attempt: 0,
+        task: 'load',
+        step: 1,
+        state: 'Succeeded',
+        path,
+        startedAt: at(from),
+        finishedAt: at(to),
+      });
+      const members = [timed('spec.chain[1].map', 2, 6), timed('spec.chain[1].map', 6, 10)].slice(0, listed);
+      const tasks = [timed('spec.chain[0]', 0, 2), ...members, timed('spec.chain[2]', 10, 11)];
+      const spec = { chain: [{ task: 'load' }, { map: { task: 'load', range: 2 } }, { task: 'load' }] };
+      const steps = [{ id: 2, path: 'spec.chain[1]', state: 'Succeeded', progress: '2/2' }];
+      const lines = view(workflow(spec, { state: 'Succeeded', steps }), tasks);
+      expect(lines.filter((line) => line.includes('slowest'))).toEqual(marked);
+    },
+  );
 });
 
 test.each([
@@ -157,20 +160,23 @@ test.each([
   [['Succeeded', 'PassedOver'], 'Succeeded'],
   [['Running', 'Failed'], 'Failed'],
   [['Skipped', 'Skipped'], 'Skipped'],
-])('the states %j combine to %s', (states, together) => {
+])('the state shown for a group of steps is derived from the states of those steps: %j give %s', (states, together) => {
   expect(combineStates(states)).toBe(together);
 });
 
 test.each([
   [at(120), 'ends in about 30s'],
   [at(60), 'taking longer than usual'],
-])('a run that is expected to end at %s is shown with "%s"', (expectedEnd, text) => {
-  expect(view(workflow({ task: 'load' }, { state: 'Running', startedAt: at(0), expectedEnd }))[0]).toBe(
-    `nightly  Running  1m30s  ${text}`,
-  );
-});
+])(
+  'the CLI shows how a running workflow compares with its expected end time: for %s, it prints "%s"',
+  (expectedEnd, text) => {
+    expect(view(workflow({ task: 'load' }, { state: 'Running', startedAt: at(0), expectedEnd }))[0]).toBe(
+      `nightly  Running  1m30s  ${text}`,
+    );
+  },
+);
 
-test('in a local run too, all steps within a map without items are shown as skipped', () => {
+test('`arpeggio run` shows all steps inside a map without items as skipped', () => {
   const run = aRunView({ map: { over: [], each: { chain: [{ task: 'list' }, { map: { task: 'read' } }] } } });
   const within = [...elementRows(run.plan, run)].filter(([path]) => path.startsWith('spec.map.each'));
   expect(new Set(within.map(([, { state }]) => state))).toEqual(new Set(['Skipped']));

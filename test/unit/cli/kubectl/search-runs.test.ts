@@ -40,17 +40,17 @@ test.each([
   ['ORDER 7', ['fast']],
   ['shop.tasks.resize -succeeded -running', ['broken', 'stopped']],
   ['total', ['released']],
-])('get --search "%s" lists %j', async (search, names) => {
+])('`kubectl arpeggio get --search` lists only the matching runs: "%s" finds %j', async (search, names) => {
   expect(cellsOf((await get({ search })).out).map(([name]) => name)).toEqual(names);
 });
 
-test('a run is listed with its title, else its shape, else the tasks in the status of an earlier version', async () => {
+test('`kubectl arpeggio get` describes a run by its title, else by the outline of its tasks, else by the task names in an older status', async () => {
   const { out } = await get({});
   for (const row of [/^fast .* Order 7 /m, /^usual .* fetch → \[resize\] /m, /^released .* add, total /m])
     expect(out).toMatch(row);
 });
 
-test('get --by-shape computes the failure rate from failures and successes only, and durations from successes', async () => {
+test('`kubectl arpeggio get --by-shape` computes the failure rate from failed and succeeded runs only, and durations from succeeded runs', async () => {
   expect(cellsOf((await get({ byShape: true })).out)).toEqual([
     ['6', '1', '1', '25%', '1.5s', '1m3s', 'fetch → [resize]'],
     ['1', '0', '0', '0%', '9s', '9s', 'add, total'],
@@ -58,7 +58,7 @@ test('get --by-shape computes the failure rate from failures and successes only,
   ]);
 });
 
-test('a search without a match says so, and one with names is refused', async () => {
+test('`kubectl arpeggio get --search` says so when nothing matches, and cannot be combined with run names', async () => {
   expect((await get({ search: 'nothing' })).err).toContain('no run matches the search in namespace ml');
   expect(await get({ search: 'fetch' }, ['fast'])).toMatchObject({ code: 2, out: '' });
 });

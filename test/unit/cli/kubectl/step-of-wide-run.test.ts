@@ -65,11 +65,11 @@ async function resultOf(step: string): Promise<unknown> {
   return JSON.parse(out);
 }
 
-test('the result of a wide map has all members, in their order', async () => {
+test('`kubectl arpeggio result` for a map of 1,200 items returns all results in order', async () => {
   expect(await resultOf('square')).toEqual(Array.from({ length: 1_200 }, (_, member) => member));
 });
 
-test('a step beyond the first 500 tasks is found by its name and by its position', async () => {
+test("`kubectl arpeggio result` finds a step beyond a run's first 500 tasks, by name or by position", async () => {
   expect(await resultOf('sum')).toBe(1_200);
   expect(await resultOf('chain[1]')).toBe(1_200);
   await expect(resultOf('none')).rejects.toThrow('wide has no step none');

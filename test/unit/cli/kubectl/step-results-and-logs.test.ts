@@ -69,24 +69,27 @@ test.each([
   [['Succeeded', 'Held'], 'spec.group[1] has no result yet: it is Held'],
   [['Succeeded', 'Skipped'], 'spec.group[1] has no result: it is Skipped'],
   [['Succeeded', 'Failed'], 'failed: ValueError'],
-])('result prints no result, and gives the reason, for tasks in the states %j', async (states, says) => {
-  const { code, out, err } = await performed(showResult, { words, answer: clusterOf(groupOf(...states)) });
-  expect([code, out]).toEqual([2, '']);
-  expect(err).toContain(says);
-});
+])(
+  "`kubectl arpeggio result` explains why there is no result when the step's tasks are in the states %j",
+  async (states, says) => {
+    const { code, out, err } = await performed(showResult, { words, answer: clusterOf(groupOf(...states)) });
+    expect([code, out]).toEqual([2, '']);
+    expect(err).toContain(says);
+  },
+);
 
-test('progress that a second delivery has stored over the result is not printed as the result', async () => {
+test('`kubectl arpeggio result` does not print a progress update as the result if a redelivered task has overwritten the result with it', async () => {
   const [listed, stored] = [clusterOf(groupOf('Succeeded')), clusterOf(groupOf('Running'))];
   const answer = (request: KubeRequest) => (request.path.includes('/taskresults/') ? stored : listed)(request);
   expect((await performed(showResult, { words, answer })).err).toContain('its state in the result backend is PROGRESS');
 });
 
-test('result gives null for a member whose condition was false, as the run does', async () => {
+test('`kubectl arpeggio result` gives null for a task of a group whose `when` was false', async () => {
   const answer = clusterOf(groupOf('Succeeded', 'PassedOver', 'Succeeded'));
   expect(JSON.parse((await performed(showResult, { words, answer })).out)).toEqual([0, null, 2]);
 });
 
-test('result and logs cover all of a written-out group of 1,000', async () => {
+test('`kubectl arpeggio result` and `logs` cover every task of a group of 1,000', async () => {
   const answer = clusterOf(thousand('Succeeded'));
   expect(JSON.parse((await performed(showResult, { words, answer })).out)).toHaveLength(1_000);
   for (const each of [words, ['wide']]) {
@@ -95,14 +98,14 @@ test('result and logs cover all of a written-out group of 1,000', async () => {
   }
 });
 
-test('logs --failed covers 1,000 failures', async () => {
+test('`kubectl arpeggio logs --failed` shows the logs of all 1,000 failed tasks', async () => {
   const answer = clusterOf(thousand('Failed'));
   const { out, err } = await performed(showLogs, { words: ['wide'], options: failed, answer, log: logOf(1_000) });
   expect(out.match(/line \d/g)).toHaveLength(1_000);
   expect(err).toContain('997 more failed');
 });
 
-test('logs of a run lists the members of a wide map only up to its failed ones', async () => {
+test('`kubectl arpeggio logs` stops paging through the tasks of a large map once it has listed the failed tasks', async () => {
   const states = Array.from({ length: 5_000 }, (_, member) => (member < 600 ? 'Failed' : 'Succeeded'));
   const known = clusterOf(groupOf(...states).map((task, member) => ({ ...task, step: 0, path: 'spec.map', member })));
   let pages = 0;
@@ -118,7 +121,7 @@ test('logs of a run lists the members of a wide map only up to its failed ones',
 
 const mapRow = { id: 7, path: 'spec.chain[1]', name: 'all', task: 'square' };
 
-test('the name of a map selects all of its members', async () => {
+test("`kubectl arpeggio logs` and `result` accept the name of a map to select the map's tasks", async () => {
   const members = groupOf('Succeeded').map((task) => ({ ...task, path: 'spec.chain[1].map', member: 0 }));
   const answer = clusterOf(members, { steps: [{ ...mapRow, state: 'Succeeded' }] });
   const call = { words: ['wide', 'all'], answer, log: logOf(1) };
@@ -126,7 +129,7 @@ test('the name of a map selects all of its members', async () => {
   expect(JSON.parse((await performed(showResult, call)).out)).toEqual([0]);
 });
 
-test('a step of a sent canvas is found without its module, and named by its position', async () => {
+test("`kubectl arpeggio logs` and `result` find a task of a Celery client's canvas without its module name, and label it by position", async () => {
   const task = 'shop.tasks.square';
   const known = clusterOf(
     groupOf('Succeeded', 'Failed').map((each) => ({ ...each, task })),
@@ -141,12 +144,12 @@ test('a step of a sent canvas is found without its module, and named by its posi
   );
 });
 
-test('a map that has not begun is not left out of a result', async () => {
+test('`kubectl arpeggio result` reports that a matching map has not begun, instead of printing a result without that map', async () => {
   const answer = clusterOf(groupOf('Succeeded'), { steps: [{ ...mapRow, state: 'Waiting' }] });
   expect((await performed(showResult, { words, answer })).err).toContain('spec.chain[1] has no result yet');
 });
 
-test('logs says when it knows only the failures of the status', async () => {
+test("`kubectl arpeggio logs --failed` warns that tasks may be missing when it can read only the failures in the Workflow's status", async () => {
   const known = clusterOf([], { failed: 30, failures: groupOf('Failed') });
   const answer = (request: KubeRequest) => {
     if (request.path.includes('data.arpeggio.dev')) throw new KubeError('Forbidden', 'no');
@@ -157,12 +160,12 @@ test('logs says when it knows only the failures of the status', async () => {
   expect(err).toContain('some tasks may be missing');
 });
 
-test('logs --failed of a step that succeeded says so', async () => {
+test('`kubectl arpeggio logs --failed` for a step that succeeded says that no task has failed', async () => {
   const said = await performed(showLogs, { words, options: failed, answer: clusterOf(groupOf('Succeeded')) });
   expect(said).toEqual({ code: 0, out: '', err: 'no task of square has failed\n' });
 });
 
-test('logs -f --failed shows a task that fails later, from its first line', async () => {
+test('`kubectl arpeggio logs -f --failed` shows a task that fails later, from its first line', async () => {
   const ended = { state: 'Failed', failed: 1, conditions: [{ type: 'Succeeded', status: 'False' }] };
   const [before, after] = [clusterOf(groupOf('Running', 'Running')), clusterOf(groupOf('Failed', 'Succeeded'), ended)];
   let looks = 0;
@@ -183,11 +186,14 @@ test.each([
   { pass: '2', says: '1\n' },
   { pass: '3', says: 'model has no such pass' },
   { pass: '0', says: '--pass must be the number of a pass' },
-])('result selects a pass of a repeat with --pass $pass', async ({ pass, says }) => {
-  const body = { path: 'spec.chain[0].repeat.body', task: 'square', state: 'Succeeded' };
-  const passes = groupOf('Succeeded', 'Succeeded').map((task, nth) => ({ ...task, ...body, pass: String(nth + 1) }));
-  const steps = [{ path: 'spec.chain[0]', name: 'model', state: 'Succeeded', pass: 2, maxPasses: 9 }, body];
-  const answer = clusterOf(passes, { steps });
-  const { out, err } = await performed(showResult, { words: ['wide', 'model'], options: { pass }, answer });
-  expect(out + err).toContain(says);
-});
+])(
+  '`kubectl arpeggio result --pass $pass` prints that iteration of a `repeat` loop, or explains why there is none',
+  async ({ pass, says }) => {
+    const body = { path: 'spec.chain[0].repeat.body', task: 'square', state: 'Succeeded' };
+    const passes = groupOf('Succeeded', 'Succeeded').map((task, nth) => ({ ...task, ...body, pass: String(nth + 1) }));
+    const steps = [{ path: 'spec.chain[0]', name: 'model', state: 'Succeeded', pass: 2, maxPasses: 9 }, body];
+    const answer = clusterOf(passes, { steps });
+    const { out, err } = await performed(showResult, { words: ['wide', 'model'], options: { pass }, answer });
+    expect(out + err).toContain(says);
+  },
+);

@@ -24,7 +24,7 @@ spec: { task: train, queue: gpu }
 `,
 );
 
-test('submit creates only the Workflow and reports it, and an older cluster cannot silently drop a field', async () => {
+test("`kubectl arpeggio submit` creates only the file's Workflow, with strict field validation, and mentions the objects that it skipped", async () => {
   const sent: KubeRequest[] = [];
   const said: string[] = [];
   const call = {
@@ -56,7 +56,7 @@ test('submit creates only the Workflow and reports it, and an older cluster cann
 test.each([
   [{ output: 'jsonpath={.metadata.name}' }, '-o is jsonpath'],
   [{ filename: file }, 'specify one file'],
-])('submit with a wrong command line creates no Workflow (%#)', async (options, says) => {
+])('`kubectl arpeggio submit` with an invalid command line creates no Workflow (case %#)', async (options, says) => {
   let requests = 0;
   const answer = (): object => {
     requests += 1;

@@ -8,8 +8,8 @@ const idOf = (step: number, of = run): string =>
 const at = '2026-12-23T08:00:00.123456789Z';
 const json = (fields: object): string => `${at} ${JSON.stringify({ level: 'info', pod: 'cpu-1', ...fields })}`;
 
-describe('the log lines of a run', () => {
-  test("are those that name one of its tasks, with the task's output", () => {
+describe('the worker log lines that `kubectl arpeggio logs` shows for a run', () => {
+  test("are the lines that carry the id of one of the run's tasks", () => {
     const lines = new TaskLogParser('cpu-1', { run });
     expect(lines.read(json({ task: 'load', taskId: idOf(1), rows: 12, msg: 'read it' }))).toEqual({
       at,
@@ -21,7 +21,7 @@ describe('the log lines of a run', () => {
     expect(lines.read(json({ msg: 'the worker is connected' }))).toBeUndefined();
   });
 
-  test('include those under a client id, which does not encode its run', () => {
+  test('include the lines of tasks whose ids a Celery client chose', () => {
     const given = new Map([
       ['upload 7', 1],
       ['5c0c9d1e-0000-4000-8000-000000000000', 2],
@@ -40,7 +40,7 @@ describe('the log lines of a run', () => {
     ]);
   });
 
-  test('include the traceback that follows a line of Celery', () => {
+  test('include the traceback that follows a Celery error line', () => {
     const lines = new TaskLogParser('shop-1', { run });
     const said = [
       `[2026-12-23 08:00:00,123: ERROR/ForkPoolWorker-1] Task shop.load[${idOf(1)}] raised unexpected: ValueError()`,
@@ -52,7 +52,7 @@ describe('the log lines of a run', () => {
     expect(said.map((line) => line?.entry.level)).toEqual(['error', 'info', 'info', undefined, undefined]);
   });
 
-  test('can be selected for one step, for one attempt, or for the whole run', () => {
+  test("can be limited to one step or one attempt, or widened to the pod's whole log", () => {
     const of = (wanted: object): readonly boolean[] => {
       const lines = new TaskLogParser('cpu-1', { run, ...wanted });
       return [json({ taskId: idOf(1) }), json({ taskId: idOf(2) }), json({ msg: 'connected' })].map(
@@ -65,7 +65,7 @@ describe('the log lines of a run', () => {
   });
 });
 
-test('a line of console.log is not attributed to the task that logged before it', () => {
+test('`kubectl arpeggio logs` does not attribute a plain `console.log` line to the task that logged before it', () => {
   const log = [1, 2, 3].flatMap((step) => [`${at} plain ${step}`, json({ taskId: idOf(step), msg: `own ${step}` })]);
   const shown = (isAll: boolean) => {
     const lines = new TaskLogParser('cpu-1', { run, ids: new Set([idOf(2)]), isAll });

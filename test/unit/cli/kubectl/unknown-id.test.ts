@@ -17,14 +17,17 @@ test.each([
   ['why', 'order-7'],
   ['tree', uuid],
   ['tree', 'order-7'],
-])('while Redis is silent, %s %s says that it is not known whether this is a task', async (command, id) => {
-  const { code, err } = await performed(command === 'why' ? showWhy : showTrees, { words: [id], answer });
-  const message = err.trim().split('\n').at(-1);
-  expect([code, message]).toEqual([2, expect.stringContaining('Redis does not answer')]);
-  if (id === uuid) expect(message).not.toContain('there is no Workflow');
-});
+])(
+  "while Redis does not answer, `kubectl arpeggio %s %s` reports the outage, because the id may be a task's",
+  async (command, id) => {
+    const { code, err } = await performed(command === 'why' ? showWhy : showTrees, { words: [id], answer });
+    const message = err.trim().split('\n').at(-1);
+    expect([code, message]).toEqual([2, expect.stringContaining('Redis does not answer')]);
+    if (id === uuid) expect(message).not.toContain('there is no Workflow');
+  },
+);
 
-test('`why` refuses a kind without a name', async () => {
+test('`kubectl arpeggio why` rejects a kind without a name, such as `pool/`', async () => {
   const { code, err } = await performed(showWhy, { words: ['pool/'], answer: () => listOf([]) });
   expect([code, err]).toEqual([2, expect.stringContaining('the name of the WorkerPool is missing')]);
 });

@@ -14,7 +14,7 @@ const versionOf = (resourceVersion: string, state: string, status: string): obje
   status: { state, conditions: [{ type: 'Succeeded', status, reason: state, message: state }] },
 });
 
-test('watching a run reads its tasks again when the run changes', async () => {
+test("`kubectl arpeggio watch` reads a run's tasks again only when the Workflow changes", async () => {
   const running = versionOf('1', 'Running', 'Unknown');
   const versions = [running, running, versionOf('2', 'Succeeded', 'True')];
   let taskLists = 0;

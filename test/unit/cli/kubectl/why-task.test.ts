@@ -28,14 +28,14 @@ test.each([
   ],
   ['task/busy', 'parse busy is running in pod py-1'],
   ['task/body', 'the stored result of task body is FAILURE: ChordError: a member failed'],
-])('`why %s` reports the outcome of a task that is not waiting', async (word, says) => {
+])('`kubectl arpeggio why %s` reports the outcome of a task that is not waiting', async (word, says) => {
   expect((await performed(showWhy, { words: [word], answer })).out).toContain(says);
 });
 
 test.each([
   ['task/stray', 'it may be in a queue that has no TaskQueue'],
   ['task/hidden', 'its attempts cannot be read'],
-])('`why %s` reports what it could not inspect', async (word, says) => {
+])('`kubectl arpeggio why %s` says what it could not inspect when it cannot find the task', async (word, says) => {
   const { code, err } = await performed(showWhy, { words: [word], answer });
   expect(err).toContain(says);
   expect(code).toBe(2);
