@@ -11,7 +11,7 @@ class OnlyTheLast(Admission):
         return request.is_last
 
 
-def test_a_free_slot_skips_thousands_of_tasks_that_may_not_run():
+def test_a_worker_with_a_free_slot_skips_thousands_of_tasks_that_may_not_run_and_starts_the_one_that_may():
     slots, begun = LaxBoundedSemaphore(1), []
     worker = SimpleNamespace(pool='pool', _quick_release=slots.release)
     admission = OnlyTheLast(1, None, None, None, None, SimpleNamespace(watch=lambda _: None), None, None, None, None)

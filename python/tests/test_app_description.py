@@ -9,7 +9,7 @@ from arpeggio_launcher.app_reports.app_description import _load, describe
 from arpeggio_launcher.user_app.sample_call import sample_call_of
 
 
-def test_queues_have_their_arguments_and_no_password_is_reported():
+def test_the_description_of_a_celery_app_has_the_arguments_of_its_queues_and_no_password():
     app = Celery(set_as_current=False, broker='amqp://shop:hunter2@rabbit.invalid', backend='db+mysql://u:hunter2@db')
     mail = Queue('mail', Exchange('post'), max_priority=5, message_ttl=1.5, queue_arguments={'x-overflow': 'drop-head'})
     app.conf.update(task_queues=[mail], worker_pool='threads')
@@ -25,7 +25,7 @@ def test_queues_have_their_arguments_and_no_password_is_reported():
     assert 'hunter2' not in json.dumps(reported)
 
 
-def test_a_schedule_is_found_in_the_settings_in_a_signal_and_by_its_scheduler():
+def test_the_description_of_a_celery_app_reports_a_beat_schedule_from_settings_a_signal_or_a_custom_scheduler():
     def schedule_of(app):
         app.finalize()
         reported = describe(app)
@@ -41,7 +41,7 @@ def test_a_schedule_is_found_in_the_settings_in_a_signal_and_by_its_scheduler():
     assert found == [(False, None), (True, None), (True, None), (True, 'shop.beat:Scheduler')]
 
 
-def test_locks_are_found_by_their_base_class_with_the_parameters_that_callers_pass():
+def test_the_description_of_a_celery_app_lists_celery_once_and_celery_singleton_tasks_with_their_parameters():
     once = type('QueueOnce', (Task,), {'__module__': 'celery_once.tasks', 'once': {}, 'get_key': lambda self: ''})
     singleton = type('Singleton', (Task,), {'__module__': 'celery_singleton.singleton', 'unique_on': None})
     own = type('Own', (once,), {'get_key': lambda self: 'own'})
@@ -75,7 +75,7 @@ def test_locks_are_found_by_their_base_class_with_the_parameters_that_callers_pa
     ]
 
 
-def test_a_blocking_lock_of_celery_once_is_marked():
+def test_the_description_of_a_celery_app_says_which_celery_once_locks_are_blocking():
     once = type('QueueOnce', (Task,), {'__module__': 'celery_once.tasks', 'once': {}})
     app = Celery(set_as_current=False)
 
@@ -88,7 +88,7 @@ def test_a_blocking_lock_of_celery_once_is_marked():
     assert {name: lock.get('isBlocking') for name, lock in locks.items()} == {'blocking': True, 'plain': None}
 
 
-def test_a_locked_task_may_name_a_type_that_is_imported_only_for_type_checkers():
+def test_a_celery_singleton_task_can_be_described_although_an_annotation_is_imported_only_for_type_checkers():
     singleton = type('Singleton', (Task,), {'__module__': 'celery_singleton.singleton'})
     # Before 3.14, Python evaluates an annotation at once, unless it is in quotes.
     annotation = 'Order' if sys.version_info >= (3, 14) else "'Order'"
@@ -99,7 +99,7 @@ def test_a_locked_task_may_name_a_type_that_is_imported_only_for_type_checkers()
     assert [each['name'] for each in describe(app)['locks']['ship']['parameters']] == ['order']
 
 
-def test_the_sample_call_has_a_value_for_each_required_parameter():
+def test_the_example_call_generated_for_a_task_has_a_value_for_each_required_parameter():
     app = Celery(set_as_current=False)
 
     @app.task(name='add', bind=True, autoretry_for=(OSError,), shared=False)
@@ -116,7 +116,7 @@ def test_the_sample_call_has_a_value_for_each_required_parameter():
     assert not describe(app)['sampleCall']['task'].startswith('celery.')
 
 
-def test_a_missing_variable_gets_no_advice_about_a_pool(tmp_path, monkeypatch, capfd):
+def test_an_app_that_fails_to_import_for_a_missing_env_var_gets_no_workerpool_advice(tmp_path, monkeypatch, capfd):
     (tmp_path / 'needy.py').write_text("import os\nos.environ['NEEDY_SECRET']\n")
     monkeypatch.syspath_prepend(tmp_path)
     with pytest.raises(SystemExit):
@@ -126,7 +126,7 @@ def test_a_missing_variable_gets_no_advice_about_a_pool(tmp_path, monkeypatch, c
     assert 'spec.celery' not in said
 
 
-def test_queues_keep_their_order_if_it_is_their_priority():
+def test_the_description_of_a_celery_app_keeps_the_order_of_its_queues_if_queue_order_strategy_is_priority():
     app = Celery(set_as_current=False, broker_transport_options={'queue_order_strategy': 'priority', 'sep': ':'})
     app.conf.update(task_queues=[Queue(name) for name in ('high', 'default', 'apply')], task_default_queue='default')
     reported = describe(app)

@@ -65,7 +65,7 @@ def queues_that_get_a_call(app):
         ({'task_queues': QUEUES, 'decorator': {'exchange': 'plain', 'routing_key': 'card'}}, 'mail'),
     ],
 )
-def test_the_reported_queue_is_the_one_to_which_celery_sends_a_call(settings, queue):
+def test_the_queue_reported_for_a_task_is_the_queue_to_which_celery_really_sends_it(settings, queue):
     app = app_with(**settings)
     route = AppRoutes(app).tasks['shop.work']
     assert (route.get('queue'), route.get('doubt')) == (queue, None)
@@ -82,11 +82,11 @@ def test_the_reported_queue_is_the_one_to_which_celery_sends_a_call(settings, qu
         ({'task_queues': [*QUEUES, Broadcast('all')], 'decorator': {'queue': 'all'}}, 'is broadcast'),
     ],
 )
-def test_a_route_without_a_single_queue_is_reported_as_uncertain(settings, says):
+def test_a_task_whose_route_does_not_lead_to_exactly_one_queue_is_reported_as_uncertain(settings, says):
     assert says in AppRoutes(app_with(**settings)).tasks['shop.work']['doubt']
 
 
-def test_every_queue_is_named_and_the_app_keeps_its_own_table():
+def test_listing_the_queues_of_an_app_covers_settings_routes_tasks_and_beat_without_changing_the_app():
     app = app_with(
         {'queue': 'heavy'},
         task_queues=[Queue('listed'), Broadcast('all')],
@@ -97,13 +97,13 @@ def test_every_queue_is_named_and_the_app_keeps_its_own_table():
     assert 'heavy' not in app.amqp.queues
 
 
-def test_inspect_can_read_the_route_with_its_priority():
+def test_a_task_exposes_its_queue_and_priority_to_celery_inspect():
     app = app_with(task_routes={'shop.work': {'queue': 'celery', 'priority': 3}})
     AppRoutes(app).show_to_inspect()
     assert json.loads(app.tasks['shop.work'].arpeggio_route) == {'queue': 'celery', 'isDefault': False, 'priority': 3}
 
 
-def test_a_router_that_never_answers_does_not_hold_the_worker_back(monkeypatch):
+def test_a_task_router_that_never_returns_times_out_instead_of_blocking_the_worker(monkeypatch):
     monkeypatch.setattr('arpeggio_launcher.user_app.app_routes.MAX_SECONDS', 0.01)
     released = threading.Event()
     app = Celery(set_as_current=False)
@@ -142,6 +142,6 @@ DEAD = Exchange('dead')
         ({}, [Queue('dead', DEAD, 'dead')], set()),
     ],
 )
-def test_a_dead_letter_queue_is_distinguished_from_queues_with_tasks(arguments, others, found):
+def test_the_dead_letter_queues_of_an_app_are_told_apart_from_its_task_queues(arguments, others, found):
     app = app_with(task_queues=[Queue('celery', queue_arguments=arguments), *others])
     assert AppRoutes(app).dead_letter_queues() == found

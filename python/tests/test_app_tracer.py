@@ -28,7 +28,7 @@ def recording(calls, name):
     ('patches', 'is_own'),
     [([], False), (['wraps'], False), (['replaces'], True), (['replaces', 'wraps'], True)],
 )
-def test_a_tracer_is_built_once_by_the_launcher_and_once_by_each_library(module, patches, is_own, request):
+def test_each_patch_of_celerys_build_tracer_by_arpeggio_or_a_library_runs_once(module, patches, is_own, request):
     app, calls = Celery(set_as_current=False), []
     task = app.task(name='work', shared=False, lazy=False)(work)
     layers = TaskLayers(Mock(), None)

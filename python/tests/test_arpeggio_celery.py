@@ -120,19 +120,19 @@ def outline(sig):
         ('app.tasks["a"].chunks([(1,), (2,), (3,)], 2)()', '([celery.starmap, celery.starmap])'),
     ],
 )
-def test_a_canvas_is_sent_in_the_shape_that_celery_gives_it(app, source, expected):
+def test_the_client_sends_a_canvas_with_the_same_structure_that_celery_gives_it(app, source, expected):
     eval(source, {'chain': chain, 'chord': chord, 'group': group, 'app': app, **dict(zip('abcdef', signatures(app)))})
     assert outline(sent(app)) == expected
 
 
-def test_the_app_can_ask_for_errbacks_on_the_tasks_of_a_header(app):
+def test_task_allow_error_cb_on_chord_header_adds_the_errback_to_each_task_of_a_chord_header(app):
     a, b, c, d, e, _ = signatures(app)
     app.conf.task_allow_error_cb_on_chord_header = True
     (a | group(b, c) | d).apply_async(link_error=e)
     assert outline(sent(app)) == '(a~e | [b~e, c~e] d~e)'
 
 
-def test_the_first_step_gets_the_arguments_and_options_of_a_call_and_the_last_gets_its_id(app):
+def test_apply_async_on_a_chain_gives_its_arguments_to_the_first_task_and_its_task_id_to_the_last(app):
     a, b, *_ = signatures(app)
     canvas = a.clone((2,)) | b
     before = json.dumps(canvas)
@@ -144,21 +144,21 @@ def test_the_first_step_gets_the_arguments_and_options_of_a_call_and_the_last_ge
     assert (result.id, json.dumps(canvas)) == ('last', before)
 
 
-def test_the_parent_of_a_chord_is_its_header_also_if_the_body_is_a_chain(app):
+def test_the_parent_of_a_chords_result_is_the_result_of_its_header_even_if_the_body_is_a_chain(app):
     a, b, c, d, *_ = signatures(app)
     result = chord([a, b])(c | d)
     header = sent(app)['kwargs']['tasks'][0]['kwargs']['header']
     assert [each.id for each in result.parent.results] == [each['options']['task_id'] for each in header]
 
 
-def test_a_frozen_canvas_keeps_its_ids(app):
+def test_a_frozen_canvas_keeps_its_task_ids_when_it_is_sent(app):
     a, b, c, d, *_ = signatures(app)
     canvas = a | group(b, c) | d
     frozen = canvas.freeze().as_tuple()
     assert canvas().as_tuple() == frozen
 
 
-def test_publish_signals_fire_before_and_after_each_task_in_turn(app):
+def test_celerys_before_and_after_publish_signals_fire_for_each_task_of_a_canvas_in_order(app):
     a, b, c, *_ = signatures(app)
     heard = []
     arpeggio_celery.install(app, queue=app.canvases, trust_hooks=True)
@@ -183,14 +183,14 @@ def test_publish_signals_fire_before_and_after_each_task_in_turn(app):
     assert last['options']['headers'] == last['options']['link_error'][0]['options']['headers'] == {'tenant': 'acme'}
 
 
-def test_a_routing_key_is_followed_to_its_queue(app):
+def test_a_task_routed_by_exchange_and_routing_key_is_sent_with_the_name_of_the_bound_queue(app):
     app.conf.task_queues = [Queue('video', Exchange('media', 'topic'), 'media.#')]
     app.conf.task_routes = {'a': {'exchange': 'media', 'routing_key': 'media.cut'}}
     chain(app.tasks['a'].s())()
     assert sent(app)['options']['queue'] == 'video'
 
 
-def test_wrong_arguments_raise_for_a_first_step_and_are_left_to_the_worker_for_a_later_one(app):
+def test_sending_a_chain_raises_type_error_for_wrong_arguments_of_its_first_task_but_not_of_later_tasks(app):
     one = task(app, 'one', double)
     with pytest.raises(TypeError):
         (one.s() | one.s())()
@@ -224,7 +224,7 @@ class RunsHere(Task):
         ({}, {'base': RunsHere}, 'runs the task in the calling process'),
     ],
 )
-def test_what_cannot_go_through_arpeggio_runs_natively_and_is_logged_once(app, caplog, settings, of_task, reason):
+def test_an_unsupported_canvas_falls_back_to_plain_celery_with_one_log_line(app, caplog, settings, of_task, reason):
     app.conf.update(settings)
     canvas = app.tasks['a'].s() | task(app, 'last', **of_task).s()
     assert [arpeggio_celery.workflow_name(canvas.clone()()) for _ in range(2)] == [None, None]
@@ -237,7 +237,7 @@ def test_what_cannot_go_through_arpeggio_runs_natively_and_is_logged_once(app, c
 
 
 @pytest.mark.parametrize('when', [{'countdown': 491 * 86_400}, {'eta': datetime(2999, 1, 1)}])
-def test_a_delayed_canvas_runs_natively_only_if_it_is_due_later_than_a_run_can_last(app, caplog, when):
+def test_a_delayed_canvas_falls_back_to_plain_celery_only_if_it_is_due_in_more_than_490_days(app, caplog, when):
     a, b, *_ = signatures(app)
     (a | b).apply_async(**when)
     (b | a.clone().set(**when)).apply_async()
@@ -248,7 +248,7 @@ def test_a_delayed_canvas_runs_natively_only_if_it_is_due_later_than_a_run_can_l
         assert outline(sent(app)) == '(a | b)'
 
 
-def test_a_task_that_is_sent_after_a_commit_is_sent_once(app):
+def test_a_task_whose_apply_async_defers_sending_until_a_database_commit_is_sent_once(app):
     on_commit = []
 
     class AfterCommit(Task):
@@ -320,7 +320,7 @@ class DictLock(Task):
         ('(a | b).on_error(y.set(immutable=True))()', ['a'], []),
     ],
 )
-def test_a_hook_has_its_effect_once_and_only_for_a_step_that_is_sent(app, folder, base, source, first, held):
+def test_an_apply_async_override_locks_once_and_only_for_tasks_that_are_sent(app, folder, base, source, first, held):
     database = sqlite3.connect(':memory:')
     database.execute('create table held (name)')
     shared = {'base': base, 'folder': folder, 'database': database, 'names': set(), 'times': {}}
@@ -331,7 +331,7 @@ def test_a_hook_has_its_effect_once_and_only_for_a_step_that_is_sent(app, folder
     database.close()
 
 
-def test_a_hook_that_sends_by_a_producer_of_its_own_sends_once(app):
+def test_a_task_whose_apply_async_override_ignores_the_given_producer_is_sent_once(app):
     class OwnProducer(Task):
         def apply_async(self, args=None, kwargs=None, producer=None, **options):
             return super().apply_async(args, kwargs, **options)
@@ -341,14 +341,14 @@ def test_a_hook_that_sends_by_a_producer_of_its_own_sends_once(app):
     assert natively_sent(app) == ['own']
 
 
-def test_a_trusted_hook_with_side_effects_loses_no_canvas_that_falls_back_to_celery(app, folder):
+def test_with_trust_hooks_a_canvas_that_falls_back_to_celery_is_sent_although_its_task_takes_a_lock(app, folder):
     arpeggio_celery.install(app, queue=app.canvases, trust_hooks=True)
     (task(app, 'x', base=FileLock, folder=folder).s() | task(app, 'reads', base=ReadsResult).s())()
     assert natively_sent(app) == ['x']
 
 
 @pytest.mark.parametrize('hook', ['router', 'send_task', 'before_task_publish', 'after_task_publish'])
-def test_other_hooks_with_effects_are_left_to_celery_too_and_are_named(app, folder, caplog, hook):
+def test_a_router_or_publish_hook_with_side_effects_causes_a_logged_fallback_to_celery(app, folder, caplog, hook):
     a, b, *_ = signatures(app)
 
     def lock(name=None, *_, sender=None, **__):
@@ -385,7 +385,7 @@ class WithTenant(Task):
         return options['headers']
 
 
-def test_a_hook_that_only_adds_headers_goes_through_arpeggio_and_changes_no_signature(app, caplog):
+def test_an_apply_async_override_that_only_adds_headers_does_not_cause_a_fallback_to_plain_celery(app, caplog):
     canvas = group(task(app, name, base=WithTenant).s() for name in 'xy').set(headers={'own': 1})
     canvas()
     headers = [each['options']['headers'] for each in sent(app)['kwargs']['tasks'][0]['kwargs']['tasks']]
@@ -393,7 +393,7 @@ def test_a_hook_that_only_adds_headers_goes_through_arpeggio_and_changes_no_sign
     assert (canvas.options['headers'], logged(caplog)) == ({'own': 1}, [])
 
 
-def test_a_profiler_is_left_in_place(app):
+def test_sending_a_canvas_leaves_an_active_python_profiler_installed(app):
     def profiler(*_):
         pass
 
@@ -407,7 +407,7 @@ def test_a_profiler_is_left_in_place(app):
     assert natively_sent(app) == ['x']
 
 
-def test_the_error_of_a_later_hook_does_not_reach_the_caller(app):
+def test_an_error_in_the_apply_async_override_of_a_later_task_is_not_raised_to_the_sender_of_the_chain(app):
     class Refuses(Task):
         def apply_async(self, *_, **__):
             raise PermissionError
@@ -429,7 +429,7 @@ def test_the_error_of_a_later_hook_does_not_reach_the_caller(app):
         ('polling() or chord([a], b | c).apply_async(arpeggio=False)', 'args[1]', ['b']),
     ],
 )
-def test_the_rest_of_a_native_canvas_stays_with_celery_whoever_sends_it(app, source, rest, first):
+def test_a_canvas_that_started_on_plain_celery_also_sends_its_later_steps_by_plain_celery(app, source, rest, first):
     def polling():
         app.backend.apply_chord = lambda of, body, **_: app.backend.fallback_chord_unlock(app.GroupResult(*of), body)
 
@@ -440,7 +440,7 @@ def test_the_rest_of_a_native_canvas_stays_with_celery_whoever_sends_it(app, sou
     assert natively_sent(app) == first
 
 
-def test_a_callback_of_a_native_call_goes_through_arpeggio_when_it_is_called_directly(app):
+def test_a_chain_used_as_the_link_of_a_plain_celery_call_still_goes_through_arpeggio_when_called_directly(app):
     a, b, c, *_ = signatures(app)
     callback = b | c
     a.apply_async(link=callback, arpeggio=False)
@@ -449,7 +449,7 @@ def test_a_callback_of_a_native_call_goes_through_arpeggio_when_it_is_called_dir
     assert outline(sent(app)) == '(b | c)'
 
 
-def test_plain_calls_other_apps_and_canvases_that_opt_out_run_natively_without_a_log_line(app, caplog):
+def test_single_tasks_other_apps_and_canvases_that_opt_out_use_plain_celery_without_a_log_line(app, caplog):
     a, b, c, d, e, _ = signatures(app)
     other = Celery('other', broker='memory://', backend='cache+memory://', set_as_current=False)
     other.conf.task_default_queue = app.conf.task_default_queue
@@ -460,14 +460,14 @@ def test_plain_calls_other_apps_and_canvases_that_opt_out_run_natively_without_a
     assert (natively_sent(app), logged(caplog)) == (['a', 'b', 'c', 'd', 'x'], [])
 
 
-def test_an_eager_app_runs_its_canvases_in_the_process(app):
+def test_an_app_with_task_always_eager_runs_its_canvases_in_the_calling_process(app):
     app.conf.task_always_eager = True
     twice = task(app, 'twice', double)
     assert (twice.s(1) | twice.s()).apply_async(arpeggio={'deadline': 5}).get() == 4
     assert natively_sent(app) == []
 
 
-def test_run_settings_are_sent_beside_the_canvas(app):
+def test_settings_in_the_arpeggio_option_such_as_deadline_are_sent_in_the_message_of_the_canvas(app):
     a, b, *_ = signatures(app)
     result = (a | b).set(arpeggio={'deadline': 60})()
     [message] = taken(app, app.canvases)
@@ -477,7 +477,7 @@ def test_run_settings_are_sent_beside_the_canvas(app):
         (a | b).apply_async(arpeggio='no')
 
 
-def test_a_title_is_a_header_of_the_canvas_and_no_setting(app):
+def test_the_title_option_of_a_canvas_is_sent_as_a_message_header_and_truncated_if_too_long(app):
     a, b, *_ = signatures(app)
     for title in (None, 7, 'long \ud800' * 100):
         (a | b).apply_async(arpeggio={'title': title})
@@ -487,13 +487,13 @@ def test_a_title_is_a_header_of_the_canvas_and_no_setting(app):
     assert long.headers['arpeggio_title'] == ('long ?' * 100)[:121]
 
 
-def test_a_title_does_not_keep_a_canvas_from_falling_back_to_celery(app):
+def test_a_canvas_with_the_title_option_can_still_fall_back_to_plain_celery(app):
     a, b, *_ = signatures(app)
     (a | b).apply_async(countdown=500 * 86400, arpeggio={'title': 'in two years'})
     assert natively_sent(app) == ['a']
 
 
-def test_a_canvas_that_is_longer_than_the_operator_reads_is_not_sent(app):
+def test_a_canvas_above_the_size_limit_of_the_operator_raises_and_is_not_sent_if_fallback_is_off(app):
     limits = (Path(__file__).parents[2] / 'core/base/limits.ts').read_text()
     max_mib = int(re.search(r'sentCanvasBytes: (\d+) \* 1024 \* 1024', limits)[1])
     arpeggio_celery.install(app, queue=app.canvases, fallback=False)
@@ -502,7 +502,7 @@ def test_a_canvas_that_is_longer_than_the_operator_reads_is_not_sent(app):
     assert natively_sent(app) == []
 
 
-def test_a_result_whose_notification_was_missed_is_read_again(app, monkeypatch):
+def test_result_get_reads_the_backend_again_if_it_missed_the_notification_of_the_result(app, monkeypatch):
     a, b, *_ = signatures(app)
     result = (a | b)()
     wait = app.backend.wait_for_pending
@@ -522,7 +522,7 @@ def test_a_result_whose_notification_was_missed_is_read_again(app, monkeypatch):
     assert pickle.loads(pickle.dumps(result)).id == result.id
 
 
-def test_a_header_that_fails_as_the_caller_begins_to_wait_raises_its_own_exception(app, monkeypatch):
+def test_get_on_a_chord_raises_the_error_of_a_header_task_that_fails_just_as_the_wait_begins(app, monkeypatch):
     a, b, *_ = signatures(app)
     result = chord([a], b)()
 
@@ -537,7 +537,7 @@ def test_a_header_that_fails_as_the_caller_begins_to_wait_raises_its_own_excepti
 
 
 @pytest.mark.parametrize(('ended', 'raised'), [(2, ChordError), (1, KeyError)])
-def test_a_caller_that_polls_gets_the_chord_error_once_the_whole_header_has_ended(app, monkeypatch, ended, raised):
+def test_polling_a_failed_chord_raises_chord_error_only_if_its_whole_header_has_ended(app, monkeypatch, ended, raised):
     a, b, c, *_ = signatures(app)
     result = chord([a, b], c)()
     ends = [
@@ -550,7 +550,7 @@ def test_a_caller_that_polls_gets_the_chord_error_once_the_whole_header_has_ende
         result.get()
 
 
-def test_finally_is_routed_and_has_no_ids(app):
+def test_a_task_in_the_finally_option_follows_task_routes_and_is_sent_without_task_ids(app):
     a, b, *_ = signatures(app)
     app.conf.task_routes = {'b': {'queue': 'cleaning'}}
     a.apply_async(arpeggio={'finally': b.clone((1,)), 'deadline': 5})
@@ -572,14 +572,14 @@ def test_finally_is_routed_and_has_no_ids(app):
         ("a.set(serializer='pickle').apply_async(arpeggio={'finally': c})", 'Unsupported', 'reads only json'),
     ],
 )
-def test_finally_is_never_dropped_silently(app, source, error, says):
+def test_a_finally_option_that_cannot_be_honoured_raises_an_error_and_nothing_is_sent(app, source, error, says):
     with pytest.raises(arpeggio_celery.UnsupportedCanvas if error == 'Unsupported' else error, match=says):
         eval(source, dict(zip('abcdef', signatures(app))))
     assert natively_sent(app) == []
 
 
 @pytest.mark.parametrize(('divisor', 'state'), [(1, 'Succeeded'), (0, 'Failed')])
-def test_finally_runs_in_eager_mode(app, divisor, state):
+def test_a_task_in_the_finally_option_also_runs_with_task_always_eager(app, divisor, state):
     app.conf.task_always_eager = True
     outcomes = []
 

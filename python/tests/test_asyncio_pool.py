@@ -53,7 +53,7 @@ print(json.dumps([list(loops), len(set(loops.values())), found]))
 """
 
 
-def test_tasks_get_the_loop_and_the_context_that_the_app_has_set_up_for_its_process():
+def test_the_asyncio_pool_runs_tasks_with_the_event_loop_and_context_that_the_app_set_up_at_process_start():
     run = subprocess.run(
         [sys.executable, '-B', '-c', WORKER], cwd=Path(__file__).parents[1], capture_output=True, timeout=90
     )
@@ -61,7 +61,7 @@ def test_tasks_get_the_loop_and_the_context_that_the_app_has_set_up_for_its_proc
     assert json.loads(run.stdout) == [['opened', 'applied', 'first', 'second', 'closed'], 1, ['shop', 'shop']]
 
 
-def test_a_terminated_task_ends_after_the_thread_that_it_awaited_but_not_after_a_background_thread():
+def test_a_terminated_async_task_waits_for_the_thread_that_it_awaited_but_not_for_a_background_thread():
     began, awaited, background = threading.Event(), threading.Event(), threading.Event()
 
     async def upload():

@@ -22,12 +22,12 @@ def test_s3_and_sts_endpoints_use_the_domain_of_their_region(tmp_path, region, d
 
 
 @pytest.mark.parametrize(('status', 'code', 'is_refusal', 'advice'), CASES['storeErrors'])
-def test_an_error_of_the_store_gets_the_advice_for_its_code(status, code, is_refusal, advice):
+def test_an_s3_error_is_reported_with_advice_that_fits_its_error_code(status, code, is_refusal, advice):
     failure = failure_of('store', status, f'<Code>{code}</Code>'.encode())
     assert isinstance(failure, StoreRefused) == is_refusal
     assert advice in str(failure).split(f'responded with {code}: ')[1]
 
 
 @pytest.mark.parametrize(('status', 'code', 'advice'), CASES['issuerErrors'])
-def test_an_error_of_the_issuer_gets_the_advice_for_its_code(status, code, advice):
+def test_a_failed_request_for_temporary_aws_credentials_gets_advice_that_fits_its_error_code(status, code, advice):
     assert advice in advice_for_issuer(status, code)

@@ -8,7 +8,7 @@ from arpeggio_launcher.on_rabbitmq import background_publisher
 from arpeggio_launcher.on_rabbitmq.background_publisher import BackgroundPublisher
 
 
-def test_a_refused_connection_is_logged_once_and_its_messages_are_sent_later(monkeypatch):
+def test_the_event_publisher_logs_a_refused_connection_once_and_sends_its_messages_later(monkeypatch):
     lines, sent, is_done = [], [], threading.Event()
     errors = [OSError('connection limit is reached')] * 5
 
@@ -30,7 +30,7 @@ def test_a_refused_connection_is_logged_once_and_its_messages_are_sent_later(mon
     assert 'connection limit is reached' in lines[0]
 
 
-def test_a_message_that_cannot_be_sent_is_dropped_with_a_log_line_and_later_ones_are_sent(monkeypatch):
+def test_the_event_publisher_logs_and_drops_a_message_that_cannot_be_sent_and_sends_later_ones(monkeypatch):
     lines, is_sent = [], threading.Event()
 
     def publish(_producer, _body, exchange, **_):
@@ -49,7 +49,7 @@ def test_a_message_that_cannot_be_sent_is_dropped_with_a_log_line_and_later_ones
     assert 'are dropped: ValueError' in lines[-1]
 
 
-def test_an_overflow_is_logged_once(monkeypatch):
+def test_the_event_publisher_logs_only_once_that_its_full_buffer_drops_the_oldest_messages(monkeypatch):
     lines = []
     monkeypatch.setattr(background_publisher, 'MAX_WAITING_BYTES', 1)
     monkeypatch.setattr(background_publisher, 'log', lines.append)

@@ -11,7 +11,7 @@ from arpeggio_launcher.endings.ending import ending_by
 
 
 @pytest.mark.parametrize(('deadline', 'expected'), [('soon', 'Requeued'), (None, None)])
-def test_a_batch_requeues_its_unfinished_calls_only_in_a_stopping_pod(deadline, expected):
+def test_a_celery_batches_task_that_raises_reject_requeues_unfinished_calls_only_in_a_stopping_pod(deadline, expected):
     def run(*_):
         task.backend.store_result('done', 1, 'SUCCESS')
         raise Reject(requeue=True)

@@ -14,7 +14,7 @@ def attempt(task_id, state='Begun', **more):
     return made
 
 
-def test_an_ended_attempt_is_reported_in_one_batch_and_never_as_running():
+def test_a_worker_reports_a_finished_task_to_the_operator_once_and_not_also_as_running():
     batches, ended, running = Batches(Pod({})), attempt('a', 'Returned'), attempt('b')
     [first] = batches.make([ended], [ended, running], LATER_MS)
     [second] = batches.make([ended], [], LATER_MS)
@@ -22,7 +22,7 @@ def test_an_ended_attempt_is_reported_in_one_batch_and_never_as_running():
     assert (first['serial'], second['serial']) == (1, 2)
 
 
-def test_an_idle_worker_writes_only_to_report_a_loss():
+def test_an_idle_worker_sends_the_operator_a_task_report_only_to_say_that_events_were_lost():
     batches = Batches(Pod({}))
     assert batches.make([], [], LATER_MS) == []
     batches.record_loss(5)
@@ -31,14 +31,14 @@ def test_an_idle_worker_writes_only_to_report_a_loss():
     assert batches.make([], [], 2 * LATER_MS) == []
 
 
-def test_a_storm_of_one_error_leaves_capacity_for_the_traceback_of_another():
+def test_a_workers_report_keeps_the_traceback_of_a_rare_error_among_a_hundred_failures_of_another_kind():
     storm = [attempt(str(at), 'Raised', error=f'E({at})') for at in range(100)]
     [batch] = Batches(Pod({})).make([*storm, attempt('rare', 'Raised', error='F()')], [], LATER_MS)
     assert len(batch['tracebacks']) == shared.MAX_TRACEBACKS_OF_KIND + 1
     assert 'rare' in batch['tracebacks']
 
 
-def test_memory_use_is_read_only_for_batches_and_not_for_each_batch_of_a_quick_series():
+def test_a_worker_reads_its_memory_use_only_when_it_reports_tasks_and_skips_reports_in_quick_succession():
     cgroup = Mock(**{'memory.return_value': {'usedBytes': 1, 'limitBytes': 2}})
     batches = Batches(Pod({}), cgroup)
     assert batches.make([], [], LATER_MS - 1000) == []

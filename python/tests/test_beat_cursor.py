@@ -30,7 +30,7 @@ def at(hours):
         pytest.param(-5, 3, -5.0001, 3, -5, id='the database rounds'),
     ],
 )
-def test_the_beat_cursor_follows_only_an_edited_database_row(cursor_at, cursor_runs, row_at, row_runs, expected):
+def test_beat_adopts_a_rows_last_run_at_only_if_it_was_edited(cursor_at, cursor_runs, row_at, row_runs, expected):
     sent_at = at(cursor_at) if cursor_runs else None
     cursor = Cursor(at(cursor_at), 0, cursor_runs, 'report', 'every 1d', sent_at=sent_at, row='1', given_at=at(-99))
     entry = SimpleNamespace(task='report', schedule=schedule(86_400), total_run_count=row_runs)
@@ -38,7 +38,7 @@ def test_the_beat_cursor_follows_only_an_edited_database_row(cursor_at, cursor_r
     assert after_sighting(cursor, entry, at(0)).at == at(expected)
 
 
-def test_a_run_that_the_database_returns_in_local_time_is_not_sent_again(monkeypatch, request):
+def test_beat_does_not_repeat_a_task_whose_last_run_at_the_database_returns_in_local_time(monkeypatch, request):
     cursor = Cursor(at(-5), 0, 3, 'report', 'every 1d', sent_at=at(-5), row='1')
     entry = SimpleNamespace(task='report', schedule=schedule(86_400), total_run_count=3)
     entry.last_run_at, entry.model = moment_of(at(-11)).replace(tzinfo=None), SimpleNamespace(pk=1)

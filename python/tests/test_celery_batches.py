@@ -7,7 +7,7 @@ from arpeggio_launcher.batching.buffers import INTERNALS, is_supported
 
 
 @pytest.mark.parametrize(('fields', 'expected'), [({}, False), ({'request_dict': {}}, True)], ids=['0.7', '0.8'])
-def test_a_celery_batches_version_without_request_headers_keeps_its_own_strategy(monkeypatch, fields, expected):
+def test_celery_batches_is_supported_only_in_versions_whose_requests_have_headers(monkeypatch, fields, expected):
     batches = type('Batches', (), {'flush_every': 10, **dict.fromkeys([*INTERNALS, 'Strategy', 'flush'])})
     library = SimpleNamespace(Batches=batches, SimpleRequest=type('SimpleRequest', (), fields))
     monkeypatch.setitem(sys.modules, 'celery_batches', library)

@@ -15,7 +15,7 @@ from arpeggio_launcher.connections.certificate_rules import describe_refusal
         ("Hostname mismatch, certificate is not valid for 'a'", 'rename, or give the server a certificate for a'),
     ],
 )
-def test_a_refused_certificate_gets_the_remedy_for_its_fault(reason, remedy):
+def test_a_failed_tls_certificate_check_is_reported_with_advice_that_fits_the_reason(reason, remedy):
     error = OSError(f'[SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: {reason} (_ssl.c:1000)')
     assert describe_refusal(error, 'Redis', 'rename').startswith(
         f'the certificate of Redis is refused ({reason}): {remedy}'

@@ -26,5 +26,5 @@ VERSION_2 = {
         ({}, None),
     ],
 )
-def test_the_memory_of_a_container_with_a_limit_is_read_without_the_file_cache(files, memory):
+def test_the_memory_use_of_a_container_with_a_memory_limit_excludes_the_file_cache(files, memory):
     assert Cgroup(lambda path: files.get(path, '')).memory() == memory

@@ -12,7 +12,7 @@ STEP = 'aaaaaaaa-bbbb-8000-8000-040000000000'
 
 @pytest.mark.parametrize('is_chain', [False, True])
 @pytest.mark.parametrize(('may_retry', 'states'), [(True, ['RETRY', 'FAILURE']), (False, ['FAILURE', 'PENDING'])])
-def test_a_replaced_step_with_a_failed_chord_is_final_only_without_retries(tmp_path, may_retry, states, is_chain):
+def test_a_task_replaced_by_a_failing_chord_gets_state_retry_if_it_may_retry(tmp_path, may_retry, states, is_chain):
     app = Celery(set_as_current=False, backend=f'file://{tmp_path}')
 
     @app.task(shared=False)

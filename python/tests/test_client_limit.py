@@ -16,7 +16,7 @@ class RefusedConnection(redis.Connection):
         return False
 
 
-def test_a_refused_connection_does_not_hide_an_open_one_from_the_heartbeat():
+def test_the_heartbeat_gets_an_already_open_connection_after_redis_has_refused_a_new_one():
     pool = redis.ConnectionPool(RefusedConnection)
     client = SimpleNamespace(connection_pool=pool)
     servers = Mock(broker_url='redis://', results_prefix='', connect_to_results=lambda: client)

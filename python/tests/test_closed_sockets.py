@@ -9,7 +9,7 @@ def polled_descriptors(poller):
     return poll_open_sockets(lambda each, timeout: set(each._rfd), poller, 0)
 
 
-def test_a_closed_socket_is_not_polled_although_its_descriptor_is_reused():
+def test_the_event_loop_does_not_poll_a_closed_socket_whose_file_descriptor_another_socket_has_reused():
     poller = _select()
     with socket.socket() as kept, socket.socket() as closed:
         remember_socket(_select.register, poller, kept, READ)
@@ -20,7 +20,7 @@ def test_a_closed_socket_is_not_polled_although_its_descriptor_is_reused():
             assert polled_descriptors(poller) == {kept.fileno()}
 
 
-def test_a_descriptor_that_is_registered_again_is_polled():
+def test_the_event_loop_polls_the_file_descriptor_of_a_closed_socket_once_it_is_registered_again():
     poller = _select()
     with socket.socket() as closed:
         fileno = remember_socket(_select.register, poller, closed, READ)

@@ -41,7 +41,7 @@ def close(intake: KeyedIntake, channel: Channel) -> None:
         (120, 'of an earlier connection', 600),
     ],
 )
-def test_the_worker_reconnects_and_infers_the_consumer_timeout(monkeypatch, frame, age, state, hold_seconds):
+def test_a_worker_reconnects_and_estimates_rabbitmqs_consumer_timeout(monkeypatch, frame, age, state, hold_seconds):
     monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.intake.RabbitRecord', MagicMock())
     monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.keyed_intake.KeyedMessages', MagicMock())
     pod = MagicMock(options={}, queues=['celery'])

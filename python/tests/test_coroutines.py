@@ -68,7 +68,7 @@ def app_with(function, **options):
         *((base, 'wrappedCoroutineTasks') for base in (Runs, RunsIfNeeded)),
     ],
 )
-def test_init_distinguishes_coroutine_tasks_from_those_that_their_task_class_runs(base, field):
+def test_arpeggio_init_tells_plain_async_tasks_from_async_tasks_that_a_custom_task_class_runs(base, field):
     app, task = app_with(running_loop, base=base, autoretry_for=(OSError,))
     reported = describe(app)
     assert (reported[field], reported['coroutineTasks'] + reported['wrappedCoroutineTasks']) == (['work'], ['work'])
@@ -76,19 +76,19 @@ def test_init_distinguishes_coroutine_tasks_from_those_that_their_task_class_run
     assert isinstance(task.apply().get(), int)
 
 
-def test_a_decorator_of_the_app_may_run_the_coroutine():
+def test_an_async_task_that_a_synchronous_decorator_runs_is_reported_as_a_wrapped_coroutine():
     app, _ = app_with(functools.wraps(running_loop)(lambda: asyncio.run(running_loop())))
     assert describe(app)['wrappedCoroutineTasks'] == ['work']
 
 
-def test_tasks_that_are_not_coroutines_are_not_wrapped():
+def test_enabling_async_task_support_leaves_synchronous_tasks_unchanged():
     app, task = app_with(functools.wraps(os.getpid)(lambda: 1))
     before = dict(vars(task)), dict(vars(type(task)))
     enable_coroutines(app, 'prefork')
     assert (vars(task), vars(type(task))) == before
 
 
-def test_a_task_may_be_registered_again_through_its_proxy():
+def test_an_async_task_still_runs_after_its_proxy_is_registered_under_a_second_name():
     app = Celery(set_as_current=False)
     proxy = app.task(name='work', shared=False)(running_loop)
     app.tasks['former name'] = proxy
@@ -97,7 +97,7 @@ def test_a_task_may_be_registered_again_through_its_proxy():
 
 
 @pytest.mark.filterwarnings('ignore:.*fork:DeprecationWarning')
-def test_the_loop_lasts_between_tasks_and_does_not_cross_a_fork():
+def test_async_tasks_of_one_process_share_an_event_loop_and_a_forked_child_gets_a_new_loop():
     app, task = app_with(running_loop)
     enable_coroutines(app, 'prefork')
     loop = task.apply().get()
@@ -114,7 +114,7 @@ def in_new_thread(function):
         return thread.submit(function).result()
 
 
-def test_a_task_runs_on_the_loop_on_which_the_app_has_opened_its_clients():
+def test_an_async_task_runs_on_the_event_loop_that_the_app_has_set_unless_that_loop_is_already_running():
     app, task = app_with(running_loop)
     enable_coroutines(app, 'prefork')
 
@@ -130,13 +130,13 @@ def test_a_task_runs_on_the_loop_on_which_the_app_has_opened_its_clients():
     assert in_new_thread(loops) == [True, False, True]
 
 
-def test_a_task_that_still_has_its_wrapper_finds_the_loop_of_coroutine_tasks():
+def test_get_event_loop_in_synchronous_code_returns_the_loop_on_which_async_tasks_run():
     app, task = app_with(running_loop)
     enable_coroutines(app, 'prefork')
     assert in_new_thread(lambda: task.apply().get() == asyncio.get_event_loop().run_until_complete(running_loop()))
 
 
-def test_the_loop_outlasts_a_task_that_calls_asyncio_run():
+def test_async_tasks_keep_their_event_loop_after_other_code_calls_asyncio_run():
     app, task = app_with(running_loop)
     enable_coroutines(app, 'prefork')
     first, _, second = in_new_thread(lambda: (task.apply().get(), asyncio.run(running_loop()), task.apply().get()))
@@ -144,7 +144,7 @@ def test_the_loop_outlasts_a_task_that_calls_asyncio_run():
 
 
 @pytest.mark.parametrize('pool', ['prefork', 'gevent'])
-def test_a_tracer_of_the_app_gets_the_coroutine(pool, monkeypatch):
+def test_an_async_task_stays_a_coroutine_function_if_the_app_replaces_celerys_build_tracer(pool, monkeypatch):
     app, task = app_with(running_loop)
     monkeypatch.setattr(trace, 'build_tracer', lambda *_, **__: None)
     enable_coroutines(app, pool)
@@ -152,7 +152,7 @@ def test_a_tracer_of_the_app_gets_the_coroutine(pool, monkeypatch):
 
 
 @pytest.mark.parametrize('is_blocking', [False, True], ids=['at an await', "by prefork's signal"])
-def test_the_soft_limit_within_task_groups_is_not_an_exception_group(is_blocking):
+def test_a_soft_time_limit_inside_asyncio_task_groups_is_not_wrapped_in_an_exception_group(is_blocking):
     async def in_groups():
         async with asyncio.TaskGroup(), asyncio.TaskGroup():
             if is_blocking:
@@ -179,7 +179,7 @@ def blocking_call():
 
 @pytest.mark.parametrize(('awaits', 'outcome'), [(True, 'timed out'), (False, 'ended')])
 @pytest.mark.parametrize('calls', [1, 2])
-def test_a_timeout_during_a_call_of_celery_cancels_only_its_own_block(calls, awaits, outcome):
+def test_an_asyncio_timeout_during_a_blocking_celery_call_does_not_cancel_the_whole_task(calls, awaits, outcome):
     async def block():
         async with asyncio.timeout(0):
             for _ in range(calls):
@@ -199,7 +199,7 @@ def test_a_timeout_during_a_call_of_celery_cancels_only_its_own_block(calls, awa
     assert run_suspendable(task()) == (outcome, 0)
 
 
-def test_a_revoke_during_a_call_of_celery_outlasts_a_timeout_around_that_call():
+def test_a_revoke_during_a_blocking_celery_call_cancels_an_async_task_despite_an_asyncio_timeout_around_the_call():
     async def task():
         asyncio.get_running_loop().call_soon(asyncio.current_task().cancel)
         async with asyncio.timeout(0):
@@ -210,7 +210,7 @@ def test_a_revoke_during_a_call_of_celery_outlasts_a_timeout_around_that_call():
         run_suspendable(task())
 
 
-def test_work_that_outlives_its_task_stays_out_of_the_next_tasks_log():
+def test_output_of_a_coroutine_that_outlives_its_task_stays_out_of_the_log_of_the_next_task():
     capture, slots, left = Capture(Mock(pool_type='solo')), Mock(count=1), []
     capture._slots = slots
 
@@ -234,7 +234,7 @@ def test_work_that_outlives_its_task_stays_out_of_the_next_tasks_log():
     assert [each.args for each in slots.claim().append.call_args_list] == [(b'own',)]
 
 
-def test_a_child_that_ignores_its_cancellation_does_not_hold_up_the_failure(monkeypatch):
+def test_an_async_task_fails_without_waiting_for_a_child_coroutine_that_ignores_its_cancellation(monkeypatch):
     monkeypatch.setattr(call, 'CLEANUP_SECONDS', 0.01)
     cancellations = []
 
@@ -254,7 +254,7 @@ def test_a_child_that_ignores_its_cancellation_does_not_hold_up_the_failure(monk
     assert (type(task.apply().result), len(cancellations)) == (OSError, 1)
 
 
-def test_many_children_may_apply_their_own_task_at_once():
+def test_many_child_coroutines_of_an_async_task_can_call_apply_at_once_and_each_gets_its_own_result():
     async def work(self, count):
         async def apply_one(number):
             assert self.request.id == 'caller'
@@ -267,7 +267,7 @@ def test_many_children_may_apply_their_own_task_at_once():
     assert task.apply([100], task_id='caller').result == list(map(str, range(100)))
 
 
-def test_a_child_coroutine_survives_ignore_but_cannot_block_the_next_task_with_apply():
+def test_a_coroutine_left_running_by_a_task_that_raised_ignore_gets_an_error_if_it_later_calls_apply():
     left = []
 
     async def survive(resumed):
@@ -291,7 +291,7 @@ def test_a_child_coroutine_survives_ignore_but_cannot_block_the_next_task_with_a
     assert 'applied by a task that has ended' in task.apply(['second']).result
 
 
-def test_an_apply_that_waits_for_a_later_one_is_reported(monkeypatch):
+def test_a_worker_logs_when_apply_of_a_finished_async_task_is_blocked_by_a_later_apply_call(monkeypatch):
     reports = asyncio.Queue()
     monkeypatch.setattr(own_loop, 'CLEANUP_SECONDS', 0)
     monkeypatch.setattr(own_loop, 'log', reports.put_nowait)
@@ -309,7 +309,7 @@ def test_an_apply_that_waits_for_a_later_one_is_reported(monkeypatch):
     assert task.apply(['caller']).result[1].startswith('work[first] has ended, but its apply() cannot return')
 
 
-def test_a_handler_around_a_task_group_gets_the_soft_limit(request):
+def test_an_async_task_can_catch_soft_time_limit_exceeded_around_an_asyncio_task_group(request):
     request.addfinalizer(replace_all(list(replacements_for_asyncio())))
 
     async def work():
@@ -324,7 +324,7 @@ def test_a_handler_around_a_task_group_gets_the_soft_limit(request):
     assert task.apply().result == 'handled'
 
 
-def test_an_async_receiver_does_not_run_before_its_step_is_due(request):
+def test_an_async_before_task_publish_receiver_makes_a_canvas_unsupported_because_it_cannot_be_checked(request):
     @signals.before_task_publish.connect
     async def take_lock(**_):
         pass

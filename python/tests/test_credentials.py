@@ -43,7 +43,7 @@ def shown_for(url):
 
 
 @pytest.mark.parametrize('scheme', ['amqp', 'redis', 'rediss', 'sentinel'])
-def test_no_part_of_a_generated_password_is_shown(scheme):
+def test_no_part_of_a_random_password_in_a_broker_url_appears_in_messages(scheme):
     draw = random.Random(1)
     for _ in range(1500):
         password = ''.join(draw.choices(PIECES, k=draw.randint(1, 5)))
@@ -53,18 +53,18 @@ def test_no_part_of_a_generated_password_is_shown(scheme):
 
 
 @pytest.mark.parametrize('password', ['a;b', 'a[b]', 'a@b', 'a:b', 'a b'])
-def test_kombu_gets_a_password_that_the_operator_accepts(password):
+def test_a_broker_password_that_the_operator_accepts_reaches_kombu_unchanged(password):
     assert Connection(servers_of(f'amqp://user:{password}@server/shop').broker_url).password == password
 
 
-def test_the_log_leaves_out_credentials_that_redis_repeats(capsys):
+def test_the_worker_log_omits_credentials_that_redis_echoes_in_its_errors(capsys):
     log("unknown command 'AUTH', with args beginning with: 'zq'")
     log('User zq has no permissions')
     assert capsys.readouterr().err == "unknown command 'AUTH'\nUser has no permissions\n"
 
 
 @pytest.mark.parametrize('server', ['user:secret@server', 'server:5672'])
-def test_a_virtual_host_with_an_at_sign_is_used_once_its_server_listens(server):
+def test_a_worker_accepts_a_rabbitmq_virtual_host_with_an_at_sign_once_the_server_is_reachable(server):
     url = f'amqp://{server}/team@prod'
     assert Connection(servers_of(url).broker_url).virtual_host == 'team@prod'
     assert why_pod_waits(url, None) is None
@@ -72,7 +72,7 @@ def test_a_virtual_host_with_an_at_sign_is_used_once_its_server_listens(server):
 
 
 @pytest.mark.parametrize('name', ['a:b@c', 'a,b@c', 'a b@c', 'a;b@c'])
-def test_a_virtual_host_that_looks_like_credentials_is_used_once_rabbitmq_opens_it(name):
+def test_a_worker_accepts_a_virtual_host_that_looks_like_credentials_once_rabbitmq_lets_it_connect(name):
     url = f'amqp://user:secret@server/{name}'
     assert Connection(servers_of(url).broker_url).virtual_host == name
     with mock.patch.object(Connection, 'ensure_connection', side_effect=[OSError(url), None]):
@@ -80,7 +80,7 @@ def test_a_virtual_host_that_looks_like_credentials_is_used_once_rabbitmq_opens_
         assert why_pod_waits(url, None) is None
 
 
-def test_inspect_conf_masks_the_user_names_that_the_pool_sets(monkeypatch):
+def test_celery_inspect_conf_masks_the_redis_and_sentinel_user_names(monkeypatch):
     monkeypatch.setattr(utils, 'HIDDEN_SETTINGS', hiding_user_names(utils.HIDDEN_SETTINGS))
     conf = {'CELERY_REDIS_USERNAME': 'zq', 'broker_transport_options': {'sentinel_kwargs': {'username': 'zq'}}}
     assert 'zq' not in repr(utils.filter_hidden_settings(conf))

@@ -14,7 +14,7 @@ from arpeggio_launcher.eta_schedule.early_messages import Early, EarlyMessages
         pytest.param(redis.ResponseError('OOM'), ['store', 'keep'], id='a refusal: only the worker has it'),
     ],
 )
-def test_a_message_that_becomes_due_after_a_failed_store_is_neither_lost_nor_duplicated(error, happens):
+def test_an_eta_task_that_becomes_due_after_a_failed_write_to_redis_is_neither_lost_nor_duplicated(error, happens):
     events, timers = [], []
 
     def store(_entry, _seconds):

@@ -28,18 +28,18 @@ def cleaning_up(folder):
 
 
 @pytest.mark.parametrize('hook', [swallowing, cleaning_up])
-def test_a_hook_that_continues_after_it_was_interrupted_still_has_no_side_effect(hook, tmp_path):
+def test_a_publish_hook_stopped_before_a_side_effect_still_has_none_if_it_catches_the_exception(hook, tmp_path):
     before, tracer = os.listdir(tmp_path), sys.gettrace()
     with pytest.raises(UnsupportedCanvas, match='stat'):
         watch(lambda: hook(tmp_path))
     assert (os.listdir(tmp_path), sys.getprofile(), sys.gettrace()) == (before, None, tracer)
 
 
-def test_a_hook_may_load_a_time_zone():
+def test_loading_a_time_zone_in_a_publish_hook_is_not_treated_as_a_side_effect():
     assert watch(lambda: datetime.datetime.now(zoneinfo.ZoneInfo.no_cache('Europe/Berlin'))).tzinfo
 
 
-def test_an_inner_function_may_change_the_variables_of_its_hook():
+def test_changing_a_local_variable_of_a_publish_hook_from_an_inner_function_is_not_treated_as_a_side_effect():
     def hook():
         headers = {}
 
@@ -52,7 +52,7 @@ def test_an_inner_function_may_change_the_variables_of_its_hook():
     assert watch(hook) == {'tenant': 1}
 
 
-def test_an_inner_function_may_not_change_what_outlives_its_hook():
+def test_a_publish_hook_is_stopped_before_its_inner_function_changes_state_outside_the_hook():
     seen = set()
 
     def hook():

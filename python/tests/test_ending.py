@@ -23,6 +23,6 @@ def outside_utc(monkeypatch):
 
 @pytest.mark.usefixtures('outside_utc')
 @pytest.mark.parametrize('eta', [NOON.replace(tzinfo=None), NOON.astimezone(timezone(timedelta(hours=-8)))])
-def test_a_retry_is_due_when_celery_will_run_it(eta):
+def test_the_retry_time_that_a_worker_reports_is_the_time_at_which_celery_will_run_the_task_again(eta):
     ending = ending_by(SimpleNamespace(exception=Retry(when=eta), traceback=''), was_traced=True)
     assert ending.details['untilMs'] == NOON.timestamp() * 1000

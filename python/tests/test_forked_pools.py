@@ -15,7 +15,7 @@ class OfflineConnection(redis.Connection):
         return False
 
 
-def test_a_child_uses_a_pool_whose_locks_another_thread_held_at_the_fork(request):
+def test_a_forked_child_can_use_a_redis_connection_pool_whose_locks_another_thread_held_at_the_fork(request):
     request.addfinalizer(replace_all([wrap('redis.connection:ConnectionPool.reset', replace_inherited_locks)]))
     pool = redis.ConnectionPool(OfflineConnection)
     child = multiprocessing.get_context('fork').Process(target=lambda: pool.release(pool.get_connection()))

@@ -29,15 +29,15 @@ def exit_code_of(worker, marker):
     return subprocess.call([sys.executable, '-c', START + worker, marker], cwd=Path(__file__).parents[1], timeout=30)
 
 
-def test_an_orphan_is_reaped(tmp_path):
+def test_the_init_process_of_a_worker_container_reaps_orphaned_processes(tmp_path):
     assert exit_code_of(ORPHAN, tmp_path / 'stopping') == 0
 
 
-def test_a_signal_reaches_the_worker_and_does_not_stop_the_next_container(tmp_path):
+def test_the_init_process_forwards_a_signal_to_the_worker_and_a_restarted_container_still_starts(tmp_path):
     assert exit_code_of(STOP, tmp_path / 'stopping') == 7
     assert exit_code_of('', tmp_path / 'stopping') == 0
 
 
-def test_no_worker_starts_in_a_pod_that_is_stopping(tmp_path):
+def test_the_init_process_starts_no_worker_in_a_pod_that_is_stopping(tmp_path):
     (tmp_path / 'stopping').touch()
     assert exit_code_of('', tmp_path / 'stopping') == 143

@@ -42,7 +42,7 @@ class Container:
         (VERSION_2, 'max\n', 'no limit is set'),
     ],
 )
-def test_a_process_that_the_kernel_killed_ran_out_of_memory(
+def test_a_pool_process_that_the_oom_killer_ended_is_reported_as_out_of_memory_with_the_limit(
     version: tuple[str, str, str], limit: str, says: str
 ) -> None:
     container = Container(version, limit)
@@ -51,7 +51,7 @@ def test_a_process_that_the_kernel_killed_ran_out_of_memory(
     assert container.death('signal 9 (SIGKILL)', before) == f'out of memory ({says}), signal 9 (SIGKILL)'
 
 
-def test_an_oom_kill_explains_only_one_death_and_none_of_a_task_that_began_later() -> None:
+def test_one_oom_kill_is_blamed_for_only_one_killed_process_and_never_for_a_task_that_started_later() -> None:
     container = Container(VERSION_2, 'max')
     before = container.kills.so_far()
     assert container.death('signal 9 (SIGKILL)', before) == 'signal 9 (SIGKILL)'

@@ -37,18 +37,18 @@ def resolve(volume, given, run):
     return ValueReader('m', Sources(volume, lambda *_: [], run)).whole(given)
 
 
-def test_only_references_with_the_marker_of_their_message_are_resolved(volume):
+def test_a_reference_to_a_stored_large_value_is_resolved_only_if_it_has_the_marker_of_its_message(volume):
     given = [[reference()], {'data': reference(mark='made by a user')}]
     assert resolve(volume, given, 'run-1') == [[{'rows': [1, 2]}], given[1]]
 
 
 @pytest.mark.parametrize(('name', 'run'), [(NAME, 'run-2'), ('../' + NAME[6:], '..')])
-def test_a_task_gets_no_value_from_outside_its_run(volume, name, run):
+def test_a_task_cannot_read_a_stored_large_value_from_outside_its_own_workflow_run(volume, name, run):
     with pytest.raises(ValueUnavailable, match='can read values only from volume://claim/team/a/'):
         resolve(volume, reference(name), run)
 
 
-def test_a_changed_or_deleted_value_fails_the_task(volume):
+def test_reading_a_stored_large_value_fails_if_the_value_was_changed_or_deleted(volume):
     volume.put(NAME, b'{}')
     with pytest.raises(ValueUnavailable, match='it was changed there'):
         resolve(volume, reference(), 'run-1')
@@ -58,7 +58,7 @@ def test_a_changed_or_deleted_value_fails_the_task(volume):
 
 
 @pytest.mark.parametrize(('error', 'waited'), [(OSError, [1, 2, 3, 4]), (StoreRefused, [1, 2])])
-def test_an_unreachable_store_is_retried_more_often_than_one_that_refuses(pauses, error, waited):
+def test_an_unreachable_object_store_is_retried_more_often_than_a_store_that_denies_access(pauses, error, waited):
     def fail():
         raise error()
 
@@ -80,7 +80,7 @@ def test_an_error_of_the_object_store_is_reported_with_a_remedy(status, content,
     assert text in str(failure)
 
 
-def test_waiting_for_a_silent_store_counts_towards_the_five_minute_retry_limit(pauses, monkeypatch):
+def test_timeouts_of_an_object_store_count_towards_the_five_minute_limit_on_retries(pauses, monkeypatch):
     timeouts = []
     monkeypatch.setattr('time.monotonic', lambda: sum(pauses) + sum(timeouts))
 

@@ -11,7 +11,7 @@ from arpeggio_launcher.liveness.work_done import WorkDone
 
 
 @pytest.mark.parametrize(('acknowledged', 'early'), [(True, ['q']), (False, [])])
-def test_a_pod_is_busy_until_a_terminated_task_has_cleaned_up(acknowledged, early):
+def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stopped(acknowledged, early):
     work, pod = WorkDone(), Mock(worker_pool='pool', slots=1, queues=['q'])
     lease = Lease(pod, Mock(), Mock(is_cordoned=bool), Mock(), Mock(room=lambda: None), work, Mock(report=dict))
     conclusion = Conclusion(Mock(), Mock(), Mock(), Mock(), work)

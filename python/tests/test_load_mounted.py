@@ -17,7 +17,7 @@ DIGEST = hashlib.sha256(CONTENT).hexdigest()
     [(gzip.compress(CONTENT), None), (None, 'missing'), (gzip.compress(CONTENT + b' '), 'invalid'), (b'?', 'invalid')],
     ids=['right', 'deleted', 'edited', 'corrupt'],
 )
-def test_only_a_file_with_the_right_hash_runs(tmp_path, file, fault):
+def test_a_mounted_worker_launcher_runs_only_if_the_file_has_the_expected_hash(tmp_path, file, fault):
     path = tmp_path / 'launcher.json.gz'
     if file:
         path.write_bytes(file)

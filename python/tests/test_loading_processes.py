@@ -14,7 +14,7 @@ def create(pool, _index):
 @pytest.mark.parametrize(
     ('setting', 'first_load', 'limit'), [(4, 0, 4), (4, 2, 120), (4, 500, 1000), (10, 1, 10), (10, 30, 60)]
 )
-def test_only_the_first_start_of_a_replacement_process_times_out(pod_with, monkeypatch, setting, first_load, limit):
+def test_only_the_first_try_to_replace_a_pool_process_can_time_out(pod_with, monkeypatch, setting, first_load, limit):
     monkeypatch.setattr(loading_processes, 'time', Mock(time=Mock(side_effect=[0, *[first_load] * 3])))
     pool = Mock(_proc_alive_timeout=setting, _waiting_to_start=set(), _processes=1)
     processes = loading_processes.LoadingProcesses(pod_with())

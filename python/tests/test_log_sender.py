@@ -27,7 +27,7 @@ def log_of(task_id, state):
     return {'id': task_id, 'task': 't', 'beganAtMs': 1, 'state': state, 'text': 'a line'}
 
 
-def test_the_logs_of_tasks_that_run_or_succeed_do_not_push_out_that_of_a_failure():
+def test_a_full_buffer_of_task_logs_keeps_the_log_of_a_failed_task_over_those_of_other_tasks():
     redis = FullRedis()
     sender = LogSender(redis, '', 'shop')
     sender.add(log_of('bad', 'Failed'))
@@ -48,7 +48,7 @@ def test_the_logs_of_tasks_that_run_or_succeed_do_not_push_out_that_of_a_failure
         (ResponseError('BUSY Redis is busy running a script'), []),
     ],
 )
-def test_logs_are_written_without_a_known_limit_only_if_info_is_denied_or_unknown(error, memory_of_writes):
+def test_task_logs_are_written_without_a_memory_check_only_if_redis_denies_or_lacks_info(error, memory_of_writes):
     redis = Mock(**{'info.side_effect': error})
     sender = LogSender(redis, '', 'shop')
     sender.add(log_of('bad', 'Failed'))

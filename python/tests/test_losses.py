@@ -29,6 +29,6 @@ LOST = 'the worker that had it before was lost, and retry.onLost is Fail'
         ),
     ],
 )
-def test_an_interrupted_task_runs_again_unless_its_lost_workers_forbid_it(headers, error):
+def test_a_task_whose_worker_died_runs_again_unless_on_lost_or_too_many_worker_deaths_forbid_it(headers, error):
     found = why_not_run(headers)
     assert (found and str(found)) == error

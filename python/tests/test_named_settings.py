@@ -54,7 +54,7 @@ def start(app, pod):
     return notices_of(app, pod, settings.differing, settings.own_acks_late)
 
 
-def test_the_table_of_replaced_settings_lists_exactly_those_that_pools_replace(pod_with):
+def test_the_list_of_overridden_celery_settings_matches_the_settings_that_a_worker_pool_really_overrides(pod_with):
     sentinel = 'sentinel://me@a.invalid'
     of_redis = {'masterName': 'main', 'prioritySeparator': ':', 'prioritySteps': '0,9'}
     names = {'broker_transport'}  # It depends on the app's value.
@@ -102,7 +102,7 @@ def test_the_table_of_replaced_settings_lists_exactly_those_that_pools_replace(p
         ({'task_reject_on_worker_lost': True, 'task_acks_late': True}, None, {}),
     ],
 )
-def test_a_pool_reports_settings_that_are_replaced_unknown_or_dormant(pod_with, settings, namespace, named):
+def test_a_worker_reports_overridden_unknown_and_ineffective_celery_settings(pod_with, settings, namespace, named):
     assert start(app_with(settings, namespace), pod_with(broker=REDIS, results=REDIS)) == named
 
 
@@ -115,7 +115,7 @@ def test_a_pool_reports_settings_that_are_replaced_unknown_or_dormant(pod_with, 
         ({'reject_on_worker_lost': True}, {'acks': 'Early'}, {}),
     ],
 )
-def test_task_attributes_are_reported_like_settings(pod_with, of_task, options, named):
+def test_a_worker_reports_problematic_task_attributes_as_it_does_celery_settings(pod_with, of_task, options, named):
     assert start(app_with({}, **of_task), pod_with(options, broker=REDIS, results=REDIS)) == named
 
 
@@ -128,7 +128,7 @@ def test_task_attributes_are_reported_like_settings(pod_with, of_task, options, 
         ('prefork', {}, {'time_limit': 5}, None),
     ],
 )
-def test_time_limits_that_the_pool_asyncio_cannot_enforce_are_named(pod_with, pool, settings, of_task, named):
+def test_a_worker_reports_time_limits_that_the_asyncio_pool_cannot_enforce(pod_with, pool, settings, of_task, named):
     app = app_with(settings, **of_task)
 
     @app.task(shared=False, time_limit=5)
@@ -138,7 +138,7 @@ def test_time_limits_that_the_pool_asyncio_cannot_enforce_are_named(pod_with, po
     assert start(app, pod_with({'pool': pool}, broker=REDIS, results=REDIS)).get('TimeLimitsIgnored') == named
 
 
-def test_a_newer_celery_is_named_with_the_new_settings_that_the_app_uses(pod_with, monkeypatch):
+def test_a_worker_reports_an_untested_celery_version_and_the_new_settings_that_the_app_uses(pod_with, monkeypatch):
     monkeypatch.setattr(celery, 'VERSION', (5, 10, 0))
     monkeypatch.setattr(celery, '__version__', '5.10.0')
     for name in ('tracing_on', 'tracing_rate'):
@@ -147,7 +147,7 @@ def test_a_newer_celery_is_named_with_the_new_settings_that_the_app_uses(pod_wit
     assert named == {'CeleryUntested': ['5.10.0'], UNKNOWN: ['tracing_on']}
 
 
-def test_the_values_of_settings_are_never_reported(pod_with, capsys):
+def test_reports_and_logs_about_celery_settings_never_contain_their_secret_values(pod_with, capsys):
     secret = {
         **dict.fromkeys(['broker_password', 'redis_password', 'broker_secret'], 'hunter2'),
         'broker_url': 'amqp://me:hunter2@rabbit.invalid:port',
@@ -160,7 +160,7 @@ def test_the_values_of_settings_are_never_reported(pod_with, capsys):
     assert 'hunter2' not in json.dumps([named, described, logged])
 
 
-def test_init_reports_the_settings_that_its_pool_will_not_adopt():
+def test_arpeggio_init_reports_celery_settings_that_will_be_overridden_unknown_or_ineffective_in_a_worker_pool():
     own = {'broker_url': 'amqp://rabbit.invalid', 'worker_pool': 'threads', 'worker_concurrency': 8}
     assert describe(app_with(own))['settings'] == {}
     more = {'broker_connection_max_retries': 10, 'task_ack_late': True, 'task_reject_on_worker_lost': True}
@@ -181,11 +181,11 @@ def test_init_reports_the_settings_that_its_pool_will_not_adopt():
         ({}, {'Strategy': 'shop.batches:strategy'}, {'OwnStrategy': ['pay']}),
     ],
 )
-def test_init_reports_the_settings_that_its_pool_will_flag_as_unsafe(settings, of_task, named):
+def test_arpeggio_init_reports_celery_settings_that_are_unsafe_in_a_worker_pool(settings, of_task, named):
     assert describe(app_with(settings, **of_task))['settings'] == named
 
 
-def test_the_worker_uses_the_servers_of_the_connection(pod_with):
+def test_a_worker_uses_the_broker_and_backend_of_its_connection_secret_instead_of_the_apps_settings(pod_with):
     own = {'broker_vhost': 'old', 'broker_port': 1, 'broker_host': 'old.invalid', 'broker_transport': 'redis'}
     app = app_with({**own, 'broker_use_ssl': True, 'redis_password': 'old', 'redis_backend_use_ssl': {'a': 1}})
     start(app, pod_with(broker='amqp://rabbit.invalid', results=REDIS))
@@ -206,13 +206,13 @@ def test_the_worker_uses_the_servers_of_the_connection(pod_with):
         ({'CELERY_TASK_TIME_LIMIT': 5}, 'CELERY', 20),
     ],
 )
-def test_an_app_keeps_its_own_heartbeat_on_rabbitmq(pod_with, settings, namespace, seconds):
+def test_a_worker_on_rabbitmq_keeps_the_broker_heartbeat_of_the_app(pod_with, settings, namespace, seconds):
     app = app_with(settings, namespace)
     assert start(app, pod_with(broker='amqp://rabbit.invalid', results=REDIS)) == {}
     assert app.conf.broker_heartbeat == seconds
 
 
-def test_a_transport_subclass_of_the_app_is_kept(pod_with):
+def test_a_worker_keeps_the_apps_own_subclass_of_the_kombu_transport(pod_with):
     app = app_with({'broker_transport': OwnTransport})
     assert start(app, pod_with(broker=REDIS, results=REDIS)) == {}
     assert app.conf.broker_transport is OwnTransport
@@ -224,12 +224,12 @@ def test_a_celery_pool_type_is_recognized_in_every_spelling():
     assert [type_of(each) for each in ('processes', None, 'shop.pools:Solo')] == ['prefork', 'prefork', None]
 
 
-def test_a_password_may_have_a_semicolon(pod_with):
+def test_a_redis_password_with_a_semicolon_that_matches_the_apps_setting_is_not_reported_as_overridden(pod_with):
     pod = pod_with(broker='amqp://rabbit.invalid', results='redis://:first;second@redis.invalid/0')
     assert start(app_with({'redis_password': 'first;second'}), pod) == {}
 
 
-def test_an_app_keeps_its_own_certificate_and_account_for_rabbitmq(pod_with):
+def test_a_worker_keeps_the_apps_own_client_certificate_and_credentials_for_rabbitmq(pod_with):
     app = app_with({'broker_use_ssl': {'certfile': 'app.pem'}, 'broker_user': 'me', 'broker_password': 'mine'})
     assert start(app, pod_with(broker='amqp://rabbit.invalid:5671', results=REDIS)) == {}
     with app.connection_for_read() as connection:

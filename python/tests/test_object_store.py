@@ -44,7 +44,7 @@ def store_with(pod_with):
         server.server_close()
 
 
-def test_an_upload_and_a_download_may_take_longer_than_the_timeout_while_data_flows(store_with, monkeypatch):
+def test_an_object_store_upload_or_download_may_exceed_the_timeout_while_data_flows(store_with, monkeypatch):
     monkeypatch.setattr(object_store, 'TIMEOUT_SECONDS', 3)
     parts = []
 
@@ -69,7 +69,7 @@ def test_an_upload_and_a_download_may_take_longer_than_the_timeout_while_data_fl
     assert (b''.join(parts) == LARGE, downloaded) == (True, [b'x' * 35])
 
 
-def test_an_upload_times_out_when_the_store_stops_reading(store_with, monkeypatch):
+def test_an_upload_times_out_when_the_object_store_stops_reading(store_with, monkeypatch):
     monkeypatch.setattr(object_store, 'TIMEOUT_SECONDS', 0.1)
     ended = threading.Event()
     with pytest.raises(OSError, match='timed out'):
@@ -77,7 +77,7 @@ def test_an_upload_times_out_when_the_store_stops_reading(store_with, monkeypatc
     ended.set()
 
 
-def test_a_refusal_that_comes_before_the_end_of_an_upload_is_reported(store_with):
+def test_access_denied_from_the_object_store_is_reported_even_if_it_arrives_before_the_upload_ends(store_with):
     store = store_with(do_PUT=lambda request: request.answer(403, b'<Code>AccessDenied</Code>'))
     with pytest.raises(StoreRefused, match='AccessDenied'):
         store.put('run/a', LARGE)
@@ -87,7 +87,7 @@ def test_a_refusal_that_comes_before_the_end_of_an_upload_is_reported(store_with
     ('put', 'head', 'error'),
     [(429, 200, None), (503, 200, None), (429, 404, OSError), (429, 429, OSError), (403, 200, StoreRefused)],
 )
-def test_a_throttled_upload_succeeds_only_if_the_value_is_stored_already(store_with, put, head, error):
+def test_a_throttled_upload_succeeds_only_if_the_object_store_already_has_the_value(store_with, put, head, error):
     store = store_with(
         do_PUT=lambda request: request.answer(put),
         do_HEAD=lambda request: request.answer(head if request.path == '/bucket/run/a' else 404),

@@ -34,7 +34,7 @@ def can_end(pod_with):
 
 
 @pytest.mark.parametrize('case', CASES, ids=lambda case: case['title'])
-def test_the_launcher_decides_as_the_typescript_worker_does(can_end, case):
+def test_python_and_typescript_workers_agree_on_which_chain_steps_finish_in_one_redis_round_trip(can_end, case):
     facts = case['facts']
     hooks = {'arpeggio_original': {}} if facts['hasHooks'] else {}
     assert case['endsInOneTrip'] == can_end(
@@ -59,11 +59,11 @@ def test_the_launcher_decides_as_the_typescript_worker_does(can_end, case):
     ],
     ids=str,
 )
-def test_a_step_that_one_script_call_cannot_end_is_claimed_separately(can_end, given):
+def test_a_chain_step_that_needs_more_than_one_redis_script_call_does_not_finish_in_one_round_trip(can_end, given):
     assert not can_end(**given)
 
 
-def test_a_patch_of_the_app_is_found_within_a_wrapper_of_the_launcher(can_end, monkeypatch):
+def test_a_step_does_not_finish_in_one_redis_round_trip_if_the_app_has_patched_store_result(can_end, monkeypatch):
     own, in_launcher = RedisBackend.store_result, wrapping(lambda call, *args: call(*args))
     monkeypatch.setattr(RedisBackend, 'store_result', in_launcher(own))
     assert can_end()

@@ -8,7 +8,7 @@ from redis.client import Pipeline
 from arpeggio_launcher.attempts.open_parts import OpenParts
 
 
-def test_an_idle_worker_executes_no_pipeline_that_a_tracer_would_report():
+def test_a_worker_with_no_replacement_tasks_to_record_executes_no_empty_redis_pipeline():
     parts = OpenParts(Redis(host='127.0.0.1', port=1), '')
     with patch.object(Pipeline, 'execute') as execute:
         parts.write([])

@@ -34,31 +34,31 @@ def apps(monkeypatch):
         ({'broker_url': FIRST, 'broker_write_url': OTHER}, OTHER, POOL),
     ],
 )
-def test_a_second_app_keeps_only_servers_of_its_own(apps, settings, broker, backend):
+def test_a_second_celery_app_uses_the_workers_servers_unless_it_names_different_ones(apps, settings, broker, backend):
     conf = Celery(config_source=settings, set_as_current=False).conf
     assert (conf.broker_write_url, conf.result_backend) == (broker, backend)
     assert {getattr(apps.pool_app.conf, name) for name in URL_SETTINGS} == {POOL}
 
 
-def test_only_the_result_store_of_the_pool_is_retried_forever(apps):
+def test_a_worker_retries_calls_to_its_own_result_backend_but_not_to_the_backend_of_a_second_celery_app(apps):
     call = apps.unless_own_backend(lambda *_: 'retried')
     second = Celery(backend=OTHER, set_as_current=False)
     assert [call(lambda _: 'once', app.backend) for app in (apps.pool_app, second)] == ['retried', 'once']
 
 
 @pytest.mark.parametrize(('first', 'expected'), [(None, POOL), (POOL, POOL), (FIRST, 'redis://localhost/5')])
-def test_localhost_is_replaced_only_if_the_first_app_relies_on_the_variable(apps, first, expected):
+def test_a_second_apps_localhost_broker_is_replaced_only_if_the_main_app_names_no_other_broker(apps, first, expected):
     apps.pool_app = Celery(broker=first, set_as_current=False)
     assert Celery(broker='redis://localhost/5', set_as_current=False).conf.broker_write_url == expected
 
 
-def test_localhost_is_kept_if_the_sentinels_of_the_pool_are_local_too(apps, monkeypatch):
+def test_a_second_celery_app_keeps_its_localhost_broker_if_the_workers_sentinels_are_local_too(apps, monkeypatch):
     monkeypatch.setenv('CELERY_BROKER_WRITE_URL', 'sentinel://127.0.0.1:1/1;sentinel://127.0.0.1:2/1')
     apps.pool_app = Celery(set_as_current=False)
     assert Celery(broker='redis://localhost/5', set_as_current=False).conf.broker_write_url == 'redis://localhost/5'
 
 
-def test_a_second_app_that_is_used_during_the_import_keeps_its_servers(apps, tmp_path, monkeypatch):
+def test_a_second_celery_app_used_during_import_keeps_its_own_broker_and_backend(apps, tmp_path, monkeypatch):
     (tmp_path / 'two_apps.py').write_text(f"""from celery import Celery
 early, late = (Celery(broker={OTHER!r}, backend={OTHER!r}, set_as_current=False) for _ in range(2))
 early.backend, early.producer_pool
@@ -74,7 +74,7 @@ seen = [late.conf.broker_write_url, app.configured, app.conf.broker_write_url, l
     assert module.early.producer_pool.connections.connection.hostname == 'shop.invalid'
 
 
-def test_a_second_app_shares_a_backend_that_the_first_app_configures_later(apps, tmp_path, monkeypatch):
+def test_a_second_celery_app_with_the_backend_url_of_the_main_app_gets_the_workers_backend(apps, tmp_path, monkeypatch):
     (tmp_path / 'same_backend.py').write_text(f"""from celery import Celery
 app = Celery(broker={FIRST!r}, config_source={{'result_backend': {FIRST!r}}}, set_as_current=False)
 second = Celery(backend={FIRST!r}, set_as_current=False)

@@ -25,7 +25,7 @@ def handler():
 
 
 @pytest.mark.parametrize('cause', ['shutdown', 'lost connection'])
-def test_the_worker_reads_the_rest_of_a_message_and_then_the_next(handler, cause):
+def test_a_worker_finishes_reading_a_half_read_message_from_a_pool_process_after_its_loop_restarts(handler, cause):
     hub, (reader, writer) = Hub(), Pipe(duplex=False, rnonblock=True)
     fd, messages, dropped = reader.fileno(), [], []
     handler.fileno_to_outq = {fd: MagicMock(outq=MagicMock(_reader=reader))}
@@ -52,7 +52,7 @@ def test_the_worker_reads_the_rest_of_a_message_and_then_the_next(handler, cause
     assert (messages, dropped) == (['first', 'second'], [])
 
 
-def test_a_killed_process_is_not_read_once_another_pipe_has_its_descriptor(handler):
+def test_a_worker_does_not_read_from_a_killed_pool_process_whose_file_descriptor_another_pipe_has_reused(handler):
     hub, (reader, writer) = Hub(), Pipe(duplex=False, rnonblock=True)
     other_reader, other_writer = Pipe(duplex=False, rnonblock=True)
     fd, dropped = reader.fileno(), []

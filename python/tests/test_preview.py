@@ -14,5 +14,5 @@ CASES = json.loads(re.sub(r'LONG(\d+)', lambda found: 'x' * int(found[1]), TEXT)
 
 
 @pytest.mark.parametrize('case', CASES, ids=[case['of'] for case in CASES])
-def test_a_preview_keeps_only_the_small_fields(case):
+def test_the_preview_of_a_binary_task_result_keeps_only_its_small_fields(case):
     assert preview_of(_file_of({'key': '$tensor', 'value': json.dumps(case['value'])}, [])) == case['want']

@@ -25,7 +25,7 @@ def task_with(**options):
     return Celery(set_as_current=False).task(name='work', shared=False, lazy=False, **options)(work)
 
 
-def test_a_failed_report_of_an_outcome_does_not_fail_the_task(capsys):
+def test_a_task_still_succeeds_if_its_result_cannot_be_reported_for_its_deduplicated_calls(capsys):
     def refuse(args):
         raise ConnectionError('away')
 
@@ -46,7 +46,7 @@ def test_a_failed_report_of_an_outcome_does_not_fail_the_task(capsys):
         ({'acks_late': True, 'acks_on_failure_or_timeout': False}, Ending('Raised', error=TimeLimitExceeded()), []),
     ],
 )
-def test_the_main_process_reports_only_final_outcomes_and_only_once(options, ending, said):
+def test_a_workers_main_process_reports_only_the_final_outcome_of_a_unique_task_and_only_once(options, ending, said):
     calls = []
     primary_calls = primary_calls_with(lambda args: calls.append(args[3]))
     request = Mock(id='one', task=task_with(**options), request_dict=HEADERS, _context=Context(HEADERS))
@@ -56,7 +56,7 @@ def test_the_main_process_reports_only_final_outcomes_and_only_once(options, end
 
 
 @pytest.mark.parametrize(('state', 'watched'), [('Returned', 0), ('Raised', 0), ('Retrying', 1), ('Replaced', 1)])
-def test_a_primary_call_is_watched_only_until_it_ends(state, watched):
+def test_a_worker_stops_watching_a_unique_task_when_it_returns_or_raises_but_not_when_it_retries(state, watched):
     watcher = primary_calls_with(lambda args: '{"status": "Away"}').watcher
     request = Mock(task=task_with(), request_dict=HEADERS)
     watcher.on_start(request)

@@ -43,19 +43,19 @@ def block(connection):
     deadlines.mark_blocked(True, lambda _: None, connection)
 
 
-def test_a_wait_on_a_silent_connection_ends_and_breaks_the_connection(link):
+def test_a_wait_for_a_rabbitmq_that_does_not_reply_raises_and_closes_the_connection(link):
     connection, server = link
     with pytest.raises(RecoverableConnectionError, match='has not replied'):
         wait(connection)
     assert server.recv(1) == b''
 
 
-def test_the_timeout_of_the_caller_replaces_the_deadline(link):
+def test_a_timeout_given_by_the_caller_replaces_the_default_timeout_for_a_rabbitmq_reply(link):
     with pytest.raises(socket.timeout):
         wait(link[0], timeout=0.01)
 
 
-def test_a_wait_on_a_blocked_connection_outlasts_the_deadline(link):
+def test_a_wait_for_a_reply_does_not_time_out_while_rabbitmq_has_blocked_the_connection(link):
     connection, server = link
     block(connection)
     threading.Timer(0.3, server.send, [UNBLOCKED]).start()
@@ -63,7 +63,7 @@ def test_a_wait_on_a_blocked_connection_outlasts_the_deadline(link):
     assert deadlines.has_alarm()
 
 
-def test_a_blocked_connection_that_misses_its_heartbeats_is_silent(link):
+def test_a_wait_on_a_blocked_rabbitmq_connection_fails_once_heartbeats_are_missed(link):
     connection, _ = link
     block(connection)
     connection.heartbeat = 0.1
@@ -71,13 +71,13 @@ def test_a_blocked_connection_that_misses_its_heartbeats_is_silent(link):
         wait(connection)
 
 
-def test_the_confirm_of_a_large_message_may_take_longer(link):
+def test_the_publisher_confirm_of_a_large_message_may_take_longer_than_the_usual_timeout(link):
     connection, server = link
     threading.Timer(0.3, server.send, [UNBLOCKED]).start()
     deadlines.allow_for_size(lambda channel, _: wait(channel), connection, SimpleNamespace(body=bytes(6_000_000)))
 
 
-def test_the_loop_does_not_wait_for_the_rest_of_a_frame(link):
+def test_drain_events_does_not_block_on_a_partly_received_amqp_frame(link):
     connection, server = link
     server.send(UNBLOCKED[:9])
     with pytest.raises(socket.timeout):
@@ -86,6 +86,6 @@ def test_the_loop_does_not_wait_for_the_rest_of_a_frame(link):
     wait(connection)
 
 
-def test_the_alarm_of_another_broker_defers_no_message():
+def test_a_resource_alarm_of_another_rabbitmq_is_not_reported_as_an_alarm_of_the_workers_own_broker():
     block(Connection())
     assert not alarms.is_alarm_reported()

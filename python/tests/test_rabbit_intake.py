@@ -6,7 +6,7 @@ from arpeggio_launcher.consuming import running_tasks
 from arpeggio_launcher.on_rabbitmq.intake import RabbitIntake
 
 
-def test_a_batched_call_is_not_dispatched_until_a_process_has_loaded(monkeypatch):
+def test_a_celery_batches_call_from_rabbitmq_waits_until_a_pool_process_has_started(monkeypatch):
     monkeypatch.setattr(running_tasks, 'batched_tasks', {'embed'})
     monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.intake.RabbitRecord', MagicMock())
     pod = MagicMock(options={}, queues=['celery'], slots=1, prefetch=2)

@@ -69,14 +69,14 @@ def worker(monkeypatch):
 
 
 @pytest.mark.parametrize(('seconds', 'calls'), [(1, ['begun']), (61, ['begun', 'claim a'])])
-def test_a_worker_probes_its_channel_again_only_if_its_permit_has_long_expired(worker, seconds, calls):
+def test_a_rabbitmq_worker_waits_for_redis_before_a_task_only_if_its_last_check_is_long_past(worker, seconds, calls):
     permit = worker.record.permit
     worker.record.permit = permit._replace(expires_at=permit.expires_at - 600 - seconds)
     worker.begin('a')
     assert worker.redis.calls == calls
 
 
-def test_tasks_begin_and_end_while_a_batch_is_written_and_go_into_the_next_one(worker):
+def test_tasks_that_start_or_end_while_a_rabbitmq_worker_writes_to_redis_are_recorded_in_the_next_write(worker):
     def meanwhile():
         worker.end('b')
         worker.begin('b')
@@ -92,7 +92,7 @@ def test_tasks_begin_and_end_while_a_batch_is_written_and_go_into_the_next_one(w
     assert (worker.redis.calls, worker.redis.taken) == (['ended a', 'begun b', 'ended b', 'begun b c'], 4)
 
 
-def test_a_requeue_is_written_after_the_batch_that_records_its_task(worker):
+def test_a_rabbitmq_worker_records_the_requeue_of_a_task_in_redis_only_after_the_start_of_that_task(worker):
     is_waiting, wait = threading.Event(), worker.record._written.wait
     worker.record._written.wait = lambda *args: is_waiting.set() or wait(*args)
     worker.begin('a')
@@ -102,7 +102,7 @@ def test_a_requeue_is_written_after_the_batch_that_records_its_task(worker):
     assert worker.redis.calls == ['begun a', 'ended a']
 
 
-def test_a_failed_batch_ends_the_permit_and_is_written_before_the_next_claim(worker):
+def test_a_rabbitmq_worker_repeats_a_failed_write_to_redis_before_it_starts_the_next_task(worker):
     worker.begin('a')
     worker.end('a')
     worker.begin('b')
@@ -114,7 +114,7 @@ def test_a_failed_batch_ends_the_permit_and_is_written_before_the_next_claim(wor
 
 
 @pytest.mark.parametrize(('keyed_queues', 'expected'), [('none', 'ab'), ('empty', 'ab'), ('waiting', 'a')])
-def test_the_oldest_surplus_message_gets_a_free_slot_unless_keyed_messages_wait(
+def test_the_oldest_prefetched_message_gets_a_free_worker_slot_unless_messages_wait_in_per_key_queues(
     pod_with, monkeypatch, keyed_queues, expected
 ):
     monkeypatch.setattr(state, 'reserved_requests', set())

@@ -19,21 +19,21 @@ def test_a_pod_whose_app_cannot_be_imported_is_never_ready(termination_log):
     assert not is_online(termination_log, 1)
 
 
-def test_a_worker_that_is_ending_is_no_longer_online(termination_log):
+def test_a_worker_that_reports_why_it_terminates_is_no_longer_online(termination_log):
     mark_online()
     report_termination('WorkerStalled', 'it hangs,\n  and starts again')
     assert termination_log.read_text() == 'WorkerStalled: it hangs, and starts again'
     assert not is_online(termination_log, 1)
 
 
-def test_the_reason_is_reported_whatever_characters_an_error_has(termination_log):
+def test_the_termination_log_gets_the_reason_even_if_the_error_has_invalid_unicode(termination_log):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr('arpeggio_launcher.pod_status.log', lambda _: None)
         report_termination('AppNotImportable', 'no file größe-\udcff.py')
     assert termination_log.read_text(encoding='utf-8') == 'AppNotImportable: no file größe-?.py'
 
 
-def test_clearing_the_online_mark_empties_the_termination_log_but_keeps_a_reported_reason(termination_log):
+def test_marking_a_worker_offline_empties_the_termination_log_unless_it_holds_a_termination_reason(termination_log):
     mark_online()
     clear_online_mark()
     assert termination_log.read_text() == ''

@@ -6,7 +6,7 @@ from arpeggio_launcher.pod import Pod
 from arpeggio_launcher.shared_with_operator import PART_RAN_SUFFIX
 
 
-def test_terminating_one_part_of_a_replacement_also_reports_a_sibling_that_has_just_begun():
+def test_terminating_one_task_of_a_replacement_canvas_also_records_a_sibling_that_has_just_started():
     client = MagicMock()
     record = Record(client, '', Pod({}))
     event = {'attempt': 'Begun', 'task': 't', 'beganAtMs': time.time() * 1000}

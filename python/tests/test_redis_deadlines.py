@@ -68,7 +68,7 @@ def server(monkeypatch):
         yield server
 
 
-def test_one_timeout_replaces_all_silent_connections_to_a_server(server):
+def test_one_timeout_makes_the_client_replace_all_its_unresponsive_connections_to_that_redis(server):
     first, *others = [server.client() for _ in range(5)]
     server.silence_open()
     with pytest.raises(redis.TimeoutError):
@@ -76,7 +76,7 @@ def test_one_timeout_replaces_all_silent_connections_to_a_server(server):
     assert all(each.set('key', '') for each in (first, *others))
 
 
-def test_a_connection_is_handed_out_although_another_goes_silent_while_it_opens(server):
+def test_a_new_redis_connection_is_usable_although_another_connection_times_out_while_it_opens(server):
     client = server.client()
 
     def connect_during_silence(connection):
@@ -88,14 +88,14 @@ def test_a_connection_is_handed_out_although_another_goes_silent_while_it_opens(
     assert client.set('key', '')
 
 
-def test_a_paused_server_is_waited_for(server, monkeypatch):
+def test_a_command_waits_beyond_the_usual_timeout_while_the_whole_redis_server_is_paused(server, monkeypatch):
     monkeypatch.setattr('arpeggio_celery.redis_deadlines.PROBE_TIMEOUTS', {'socket_timeout': 0.05})
     client = server.client()
     server.paused_until = time.monotonic() + 4 * DEADLINE
     assert client.set('key', '')
 
 
-def test_a_command_eventually_fails_if_new_connections_are_silent_too(server, monkeypatch):
+def test_a_redis_command_eventually_times_out_if_new_connections_get_no_reply_either(server, monkeypatch):
     monkeypatch.setattr(watched_socket, 'MAX_SECONDS', 2 * DEADLINE)
     monkeypatch.setattr('arpeggio_celery.redis_deadlines.PROBE_TIMEOUTS', {'socket_timeout': 0.05})
     client = server.client()
@@ -104,14 +104,14 @@ def test_a_command_eventually_fails_if_new_connections_are_silent_too(server, mo
         client.set('key', '')
 
 
-def test_a_blocking_command_has_no_deadline(server):
+def test_a_blocking_redis_command_such_as_blpop_does_not_time_out(server):
     client = server.client()
     server.delay = 4 * DEADLINE
     assert client.blpop('list', 0) is None
     assert client.pipeline(transaction=False).get('key').blpop('list', 0).execute() == [b'OK', None]
 
 
-def test_the_timeout_of_the_app_replaces_the_deadline(server):
+def test_the_socket_timeout_of_the_app_replaces_the_default_timeout_for_redis_replies(server):
     patient, hasty = server.client(socket_timeout=60), server.client(socket_timeout=1)
     server.delay = 4 * DEADLINE
     assert patient.set('key', '')
@@ -120,14 +120,14 @@ def test_the_timeout_of_the_app_replaces_the_deadline(server):
         hasty.blpop('list', 0)
 
 
-def test_a_large_value_may_take_longer_than_the_deadline(server):
+def test_writing_a_large_value_to_redis_may_take_longer_than_the_usual_timeout(server):
     client = server.client()
     server.seconds_per_read = 0.01
     assert client.set('key', b'x' * 15_000_000)
 
 
 @pytest.mark.parametrize(('settings', 'deadline'), [({}, DEADLINE), ({'redis_socket_timeout': 120}, 120)])
-def test_the_default_timeout_of_celery_does_not_count_as_set_by_the_app(server, settings, deadline):
+def test_celerys_default_redis_socket_timeout_is_not_mistaken_for_a_setting_of_the_app(server, settings, deadline):
     app = Celery(set_as_current=False, backend=f'redis://127.0.0.1:{server.port}')
     app.conf.update(settings)
     pool = app.backend.client.connection_pool
@@ -137,7 +137,7 @@ def test_the_default_timeout_of_celery_does_not_count_as_set_by_the_app(server, 
 
 
 @pytest.mark.parametrize('notifies_channel', [False, True])
-def test_the_probe_of_a_broker_behind_sentinels_uses_tls(server, monkeypatch, notifies_channel):
+def test_the_health_check_of_a_redis_broker_behind_tls_sentinels_also_uses_tls(server, monkeypatch, notifies_channel):
     kind = SentinelManagedSSLConnection
     if notifies_channel:
         kind = type('Connection', (kind,), {'__module__': kind.__module__, 'disconnect': lambda *_: None})
@@ -149,7 +149,7 @@ def test_the_probe_of_a_broker_behind_sentinels_uses_tls(server, monkeypatch, no
         assert sock._probe() is SentinelManagedSSLConnection
 
 
-def test_a_slow_reply_arrives_over_the_tls_of_old_eventlet():
+def test_a_redis_read_keeps_waiting_when_old_eventlet_reports_a_timeout_as_an_ssl_error():
     class OldEventletSocket(socket.socket):
         def recv(self, _):
             raise errors.pop(0)
@@ -160,7 +160,7 @@ def test_a_slow_reply_arrives_over_the_tls_of_old_eventlet():
 
 
 @pytest.mark.parametrize('poll_seconds', [0.05, 0.1])
-def test_a_subscription_is_found_silent_although_reads_time_out_between_the_checks(server, poll_seconds):
+def test_a_lost_reply_to_redis_subscribe_is_detected_although_the_client_polls_with_short_reads(server, poll_seconds):
     """Up to version 5, redis-py polls a subscription with such reads."""
     with socket.create_connection(('127.0.0.1', server.port), poll_seconds) as plain:
         sock = watched_socket.WatchedSocket(plain, DEADLINE, lambda: True, lambda: None)

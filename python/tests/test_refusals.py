@@ -40,7 +40,7 @@ def parsed(reply):
         'CLUSTERDOWN The cluster is down',
     ],
 )
-def test_a_redis_error_that_asks_to_retry_later_is_a_temporary_refusal(reply):
+def test_a_redis_error_that_asks_to_retry_later_is_treated_as_temporary(reply):
     assert is_temporary_refusal(parsed(reply))
     assert is_refusal(parsed(reply))
 
@@ -59,11 +59,11 @@ def test_a_redis_error_that_asks_to_retry_later_is_a_temporary_refusal(reply):
         ('ERR max request size exceeded. Limit: 1048576 bytes', False),
     ],
 )
-def test_other_redis_errors_are_lasting_refusals_unless_they_have_their_own_handling(reply, is_awaited):
+def test_other_redis_errors_are_treated_as_persistent_unless_they_are_handled_elsewhere_like_oom(reply, is_awaited):
     assert (is_temporary_refusal(parsed(reply)), is_refusal(parsed(reply))) == (False, is_awaited)
 
 
-def test_a_refused_write_is_repeated_with_a_backoff_and_reported_without_its_arguments(capsys):
+def test_a_write_that_redis_rejects_is_retried_with_backoff_and_reported_without_its_arguments(capsys):
     writes, pauses = RefusedWrites(), []
     writes.sleep = pauses.append
     error = parsed("ERR unknown command 'setex', with args beginning with: 'secret'")
@@ -74,7 +74,7 @@ def test_a_refused_write_is_repeated_with_a_backoff_and_reported_without_its_arg
     assert capsys.readouterr().err.count("unknown command 'setex'\n") == 1
 
 
-def test_only_the_commands_of_a_chord_are_repeated_on_the_client_of_the_backend():
+def test_a_command_that_the_redis_backend_rejects_is_retried_for_the_keys_of_a_chord_but_not_for_those_of_the_app():
     def execute(key):
         return repeat_chord_command(MagicMock(side_effect=[parsed(NO_REPLICAS), 1]), MagicMock(), 'DEL', key)
 
@@ -87,7 +87,7 @@ def test_only_the_commands_of_a_chord_are_repeated_on_the_client_of_the_backend(
     ('reply', 'has_returned', 'waits'),
     [(NO_REPLICAS, False, True), ('WRONGTYPE Operation', False, False), ('WRONGTYPE Operation', True, True)],
 )
-def test_a_lasting_refusal_is_raised_in_a_running_task_that_reads_a_state(monkeypatch, reply, has_returned, waits):
+def test_a_running_task_that_reads_a_result_gets_only_persistent_redis_errors(monkeypatch, reply, has_returned, waits):
     task = SimpleNamespace(request={'arpeggio_has_returned': has_returned})
     monkeypatch.setattr(refused_results, 'current_task', task, raising=False)
     get, backend = MagicMock(side_effect=[parsed(reply), 'state']), SimpleNamespace(task_keyprefix=b'meta-')
@@ -95,14 +95,14 @@ def test_a_lasting_refusal_is_raised_in_a_running_task_that_reads_a_state(monkey
         assert refused_results.repeat_read_of_state(get, backend, b'meta-1') == 'state'
 
 
-def test_the_claim_of_a_step_waits_for_a_temporary_refusal():
+def test_a_worker_retries_recording_the_end_of_a_canvas_step_after_a_temporary_redis_error():
     client = MagicMock()
     client.register_script().side_effect = [parsed(NO_REPLICAS), [b'Granted']]
     step = CanvasStep({'uid': 'run'}, '00000000-0000-8000-8000-000000000000')
     assert Claims(client, '').claim(step, SUCCEEDED, is_chord_member=False) == GRANTED
 
 
-def test_the_outcome_of_a_unique_task_waits_for_a_temporary_refusal():
+def test_a_worker_retries_reporting_the_outcome_of_a_unique_task_after_a_temporary_redis_error():
     in_flight = MagicMock()
     script = in_flight.client.register_script()
     script.side_effect = [parsed(NO_REPLICAS), b'Done']
@@ -118,7 +118,7 @@ def test_the_outcome_of_a_unique_task_waits_for_a_temporary_refusal():
         ('NOPERM No permissions to access a channel', False, exceptions.ResponseError),
     ],
 )
-def test_the_consumer_reconnects_unless_it_is_idle_and_the_refusal_lasts(monkeypatch, reply, has_task, raised):
+def test_a_worker_reconnects_on_a_redis_error_unless_it_persists_and_no_task_runs(monkeypatch, reply, has_task, raised):
     monkeypatch.setattr(refused_consumer, 'RECONNECT_SECONDS', 0)
     monkeypatch.setattr(refused_consumer, 'has_task', lambda: has_task)
     with pytest.raises(raised):

@@ -28,7 +28,7 @@ class InFlightRecord:
 
 
 @pytest.mark.parametrize(('done_seconds', 'over'), [(10, ['long.0']), (0, [])])
-def test_a_broken_connection_does_not_end_a_long_task_that_was_passed_on(done_seconds, over):
+def test_a_lost_rabbitmq_connection_does_not_mark_a_long_task_that_was_handed_on_as_finished(done_seconds, over):
     in_flight = InFlightRecord()
     held = HeldMessages(in_flight, 10)
     message = Message(b'', channel=SimpleNamespace(no_ack_consumers=None, basic_ack=lambda *_, **__: None))
@@ -42,7 +42,7 @@ def test_a_broken_connection_does_not_end_a_long_task_that_was_passed_on(done_se
 @pytest.mark.parametrize(
     ('is_shutdown', 'connection', 'acks'), [(True, 'open', 1), (True, None, 0), (False, 'open', 0)]
 )
-def test_a_pending_acknowledgement_reaches_rabbitmq_only_in_a_shutdown(is_shutdown, connection, acks):
+def test_a_worker_sends_a_pending_ack_to_rabbitmq_only_while_it_shuts_down(is_shutdown, connection, acks):
     held = HeldMessages(InFlightRecord(), 10)
     message = Message(b'', channel=SimpleNamespace(connection=connection))
     message.record_tag = 'short.0'

@@ -14,7 +14,7 @@ class Changed:
     prefix = 'meta-'
 
 
-def test_the_first_wrapper_is_called_first_and_the_original_last():
+def test_a_patched_function_calls_its_wrappers_in_the_given_order_and_the_original_last():
     def outer(call, *args, **kwargs):
         return f'outer({call(*args, **kwargs)})'
 
@@ -25,7 +25,7 @@ def test_the_first_wrapper_is_called_first_and_the_original_last():
     assert Wrapped().greet('you', mark='?') == 'outer(inner(hello YOU?))'
 
 
-def test_a_deferred_wrapper_surrounds_the_others_and_one_that_is_not_needed_is_left_out(request):
+def test_a_patch_applies_a_deferred_wrapper_outermost_and_skips_wrappers_that_are_none_or_false(request):
     deferred, target = Deferred(), 'string:capwords(s, sep)'
     request.addfinalizer(replace_all([wrap(target, deferred, False, None, lambda call, s: call(s) + '!')]))
     assert string.capwords('you') == 'You!'
@@ -33,21 +33,21 @@ def test_a_deferred_wrapper_surrounds_the_others_and_one_that_is_not_needed_is_l
     assert string.capwords('you') == '(You!)'
 
 
-def test_change_derives_a_value_from_the_old_one_and_rely_on_leaves_it_unchanged():
+def test_the_patch_helper_change_derives_a_new_value_from_the_old_and_the_helper_rely_on_changes_nothing():
     target = f'{__name__}:Changed.prefix'
     replace_all([change(target, lambda own: 'ml:' + own)])
     replace_all([rely_on(target)])
     assert Changed.prefix == 'ml:meta-'
 
 
-def test_an_attribute_that_is_named_twice_is_refused_before_anything_is_patched():
+def test_patching_the_same_attribute_twice_raises_before_anything_is_patched():
     target, before = f'{__name__}:Wrapped.greet', Wrapped.greet
     with pytest.raises(ValueError, match=r'Wrapped\.greet is named 2 times; name it once'):
         replace_all([wrap(target, print), wrap(f'{target}(self, name)', print)])
     assert Wrapped.greet is before
 
 
-def test_every_missing_module_class_and_attribute_is_named():
+def test_the_check_of_patch_targets_lists_every_missing_module_class_and_attribute():
     targets = ['json:loads', 'json:gone', 'json:Gone.decode', 'json:JSONDecoder.gone', 'json.gone:loads']
     assert missing_targets([rely_on(target) for target in targets]) == [
         'json.gone',

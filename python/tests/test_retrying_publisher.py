@@ -20,7 +20,7 @@ OWN = 'amqp://rabbit.invalid/shop'
         ('amqp://rabbit.invalid/other', True, {}, False),
     ],
 )
-def test_only_a_retryable_publish_waits_for_the_broker_of_the_pool(url, app_retries, options, is_patient):
+def test_a_publish_waits_for_the_workers_own_broker_only_if_retry_is_enabled(url, app_retries, options, is_patient):
     app = Celery(set_as_current=False)
     app.conf.task_publish_retry = app_retries
     sending = RetryingPublisher(None, OWN, None)
@@ -39,7 +39,7 @@ def test_only_a_retryable_publish_waits_for_the_broker_of_the_pool(url, app_retr
         ('sentinel://a.invalid:26379/0;sentinel://b.invalid:26379/0', 'sentinel://b.invalid:26379/0', True),
     ],
 )
-def test_a_pool_on_redis_does_not_wait_for_another_broker(own, url, is_patient):
+def test_a_worker_on_redis_does_not_keep_retrying_a_publish_to_a_different_broker(own, url, is_patient):
     amqp = Celery(set_as_current=False).amqp
     send = RetryingPublisher(None, own, None).make_sender(lambda _: lambda producer, **_options: producer, amqp)
     given = SimpleNamespace(connection=Connection(url))

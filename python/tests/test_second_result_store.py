@@ -27,7 +27,7 @@ class Database:
 
 
 @pytest.mark.parametrize(('before', 'after'), [('PENDING', 'FAILURE'), ('STARTED', 'FAILURE'), ('SUCCESS', 'SUCCESS')])
-def test_a_failure_from_the_operator_replaces_no_success_of_the_app(tmp_path, before, after):
+def test_a_failure_from_the_operator_does_not_overwrite_a_success_in_the_apps_result_backend(tmp_path, before, after):
     second = SecondResultStore(SimpleNamespace(results_prefix=''), {})
     second._of_thread.store = store_in(tmp_path / 'results')
     second._of_thread.store.store_result('id', ValueError('gone'), 'FAILURE')
@@ -37,7 +37,7 @@ def test_a_failure_from_the_operator_replaces_no_success_of_the_app(tmp_path, be
 
 
 @pytest.mark.parametrize('field', [None, 'name', 'task_name'])
-def test_a_revoked_step_gets_its_name_unless_a_worker_has_stored_one(field):
+def test_the_apps_result_backend_gets_the_name_of_a_revoked_task_unless_a_worker_has_already_stored_details(field):
     second, app = SecondResultStore(SimpleNamespace(results_prefix=''), {}), SimpleNamespace()
     second._of_thread.store, app.backend = Database('REVOKED', 'revoked'), Database('REVOKED', 'revoked')
     second._of_thread.store.row.update(name='from the operator', traceback=None)
@@ -46,7 +46,7 @@ def test_a_revoked_step_gets_its_name_unless_a_worker_has_stored_one(field):
     assert app.backend.row[field or 'name'] == ('from a worker' if field else 'from the operator')
 
 
-def test_a_value_that_only_the_store_of_the_app_encodes_fails_only_a_step_that_passes_it_on(tmp_path, monkeypatch):
+def test_a_result_that_only_the_apps_backend_can_serialize_fails_only_if_a_next_task_needs_it(tmp_path, monkeypatch):
     monkeypatch.setattr('arpeggio_launcher.results.second_result_store._location_of', id)
     second = SecondResultStore(SimpleNamespace(results_prefix=''), {})
     second._of_thread.store = copies = store_in(tmp_path / 'results')

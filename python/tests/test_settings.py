@@ -14,7 +14,7 @@ from arpeggio_launcher.user_app.app_routes import queues_in
 REDIS = 'redis://redis.invalid/0'
 
 
-def test_sentinels_get_account_and_database_of_the_first_url(pod_with):
+def test_every_sentinel_url_gets_the_credentials_and_database_of_the_first_url(pod_with):
     url = 'sentinel://ml:pw@a.invalid:1/2; sentinel://b.invalid'
     servers = Servers(pod_with(broker=url, results=REDIS, masterName='main\n', sentinelPassword='s'), {})
     assert servers.broker_url == 'sentinel://ml:pw@a.invalid:1/2;sentinel://ml:pw@b.invalid/2'
@@ -23,7 +23,7 @@ def test_sentinels_get_account_and_database_of_the_first_url(pod_with):
     assert servers.results_sentinels == {}
 
 
-def test_tls_always_checks_the_certificate(pod_with):
+def test_a_rediss_broker_url_gets_certificate_and_hostname_verification(pod_with):
     servers = Servers(pod_with(broker='rediss://redis.invalid/0', results=REDIS), {})
     assert servers.broker_url == 'rediss://redis.invalid/0?ssl_cert_reqs=required&ssl_check_hostname=True'
 
@@ -41,18 +41,18 @@ def test_tls_always_checks_the_certificate(pod_with):
         ('amqps://r.invalid/a?ssl_cert_reqs=required&heartbeat=9', 'amqps://r.invalid/a?heartbeat=9'),
     ],
 )
-def test_celery_gets_a_normalized_url(pod_with, given, plain):
+def test_the_broker_url_is_normalized_before_celery_gets_it(pod_with, given, plain):
     servers = Servers(pod_with(broker=given, results=REDIS), {})
     assert (servers.broker_url, servers.is_rabbitmq) == (plain, plain.startswith('amqp'))
 
 
 @pytest.mark.parametrize(('path', 'vhost'), [('', '/'), ('/%2F', '/'), ('/a%20b*', 'a%20b%2A')])
-def test_the_in_flight_record_of_a_rabbitmq_is_named_after_its_virtual_host(pod_with, path, vhost):
+def test_the_redis_key_prefix_for_a_rabbitmq_broker_contains_its_virtual_host(pod_with, path, vhost):
     servers = Servers(pod_with(broker=f'amqp://rabbit.invalid{path}', results=REDIS, resultKeyPrefix='ml:'), {})
     assert servers.broker_prefix == f'ml:arp:amqp:{vhost}:'
 
 
-def test_the_settings_of_the_pool_win_and_the_app_keeps_its_other_transport_options(pod_with, monkeypatch):
+def test_worker_pool_settings_override_the_apps_but_its_other_transport_options_are_kept(pod_with, monkeypatch):
     monkeypatch.setattr(os, 'environ', {})
     pod = pod_with(broker=REDIS, results=REDIS, keyPrefix='ml:')
     settings, conf = AppSettings(pod, Servers(pod, {}), 'books'), Celery(set_as_current=False).conf
@@ -69,7 +69,7 @@ def test_the_settings_of_the_pool_win_and_the_app_keeps_its_other_transport_opti
     assert settings.overruled_in(conf) == ['task_acks_late', 'broker_transport_options']
 
 
-def test_the_options_of_the_launcher_precede_the_settings_of_the_command_line(pod_with):
+def test_options_added_to_the_celery_worker_command_go_before_the_settings_that_follow_a_double_dash(pod_with):
     words = command_of(pod_with({'prefetch': 3}), ['-A', 'shop', 'worker', '--', 'task.x=1'])
     assert ' '.join(words) == (
         'celery -A shop worker -Q celery -n celery@none --prefetch-multiplier 3 --without-gossip -- task.x=1'
@@ -86,11 +86,11 @@ def test_the_options_of_the_launcher_precede_the_settings_of_the_command_line(po
         (['shop.one_router', 'shop.another'], []),
     ],
 )
-def test_queues_are_found_in_every_form_of_routes(routes, queues):
+def test_queue_names_are_found_in_every_form_of_task_routes(routes, queues):
     assert queues_in(routes) == queues
 
 
-def test_processes_share_the_devices_in_turn(monkeypatch):
+def test_the_processes_of_a_worker_are_assigned_its_gpus_round_robin(monkeypatch):
     monkeypatch.setenv('PATH', '')  # The machine may have nvidia-smi.
     devices = Devices('nvidia.com/gpu', 4, 2, {'NVIDIA_VISIBLE_DEVICES': 'all'})
     assert [devices.share_of(index) for index in range(3)] == ['0,1', '2,3', '0,1']
@@ -106,7 +106,7 @@ def test_processes_share_the_devices_in_turn(monkeypatch):
         ('void', 2, 1, ['0', '0']),
     ],
 )
-def test_processes_get_only_gpus_that_exist_when_slices_share_one(visible, count, per_task, shares, monkeypatch):
+def test_worker_processes_get_only_existing_gpus_if_slices_share_a_gpu(visible, count, per_task, shares, monkeypatch):
     monkeypatch.setattr('subprocess.run', lambda *_, **__: SimpleNamespace(stdout=b'GPU 0: L4 (UUID: GPU-a)'))
     devices = Devices('nvidia.com/gpu', count, per_task, {'NVIDIA_VISIBLE_DEVICES': visible})
     assert [devices.share_of(0), devices.share_of(1)] == shares

@@ -23,18 +23,18 @@ from arpeggio_launcher.signature_check import accepts, check_signatures
         (lambda a, b, *, c: (a, b, c), False),
     ],
 )
-def test_a_function_may_gain_only_optional_parameters(function, is_accepted):
+def test_a_patched_celery_function_stays_compatible_only_if_its_new_parameters_are_optional(function, is_accepted):
     assert accepts(function, ['a', 'b']) == is_accepted
 
 
-def test_a_changed_function_and_one_without_declared_parameters_are_reported(monkeypatch):
+def test_the_patch_check_reports_a_function_whose_signature_changed_or_was_never_declared(monkeypatch):
     monkeypatch.setattr(signature_check, 'differing', [])
     monkeypatch.setattr(Task, 'delay', lambda self, request: (self, request))
     check_signatures([*replacements_for_blocking_calls(), wrap('json:loads', print)])
     assert signature_check.differing == ['celery.app.task:Task.delay', 'json:loads']
 
 
-def test_every_wrapped_function_declares_its_parameters():
+def test_every_patch_in_the_worker_launcher_declares_the_parameters_of_the_function_that_it_wraps():
     sources = ''.join(path.read_text() for path in LAUNCHER.rglob('*.py'))
     declarations = re.findall(r"\bwrap\(\s*f?'([^']+)'", sources)
     assert 'celery.app.task:Task.replace(self, sig)' in declarations

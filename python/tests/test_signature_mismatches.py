@@ -195,7 +195,7 @@ KNOWN = 'plain nothing bound retrying untyped anything by_name by_place only_by_
 
 
 @pytest.mark.parametrize('name', [*KNOWN.split(), 'in_context', 'of_class'])
-def test_a_call_is_an_error_exactly_if_python_refuses_it(name):
+def test_the_check_of_task_arguments_reports_a_mismatch_exactly_when_python_rejects_the_call(name):
     for args, keywords in CALLS:
         mismatch = mismatch_of(name, args, keywords)
         assert (mismatch is None) == really_fits(name, args, keywords), (args, keywords, mismatch)
@@ -205,13 +205,13 @@ def test_a_call_is_an_error_exactly_if_python_refuses_it(name):
 @pytest.mark.parametrize(
     'name', ['renamed', 'given_first', 'given_keyword', 'taken_keyword', 'hidden', 'of_tenant', 'started']
 )
-def test_nothing_is_reported_for_a_call_that_a_decorator_or_a_class_makes_fit(name):
+def test_the_check_of_task_arguments_accepts_a_call_that_a_decorator_or_task_class_makes_valid(name):
     fitting = [call for call in CALLS if really_fits(name, *call)]
     assert fitting
     assert [mismatch_of(name, *call) for call in fitting] == [None] * len(fitting)
 
 
-def test_a_mismatch_behind_a_decorator_that_cannot_be_followed_is_doubtful():
+def test_the_check_of_task_arguments_marks_a_mismatch_as_uncertain_behind_a_decorator_that_it_cannot_analyze():
     assert really_fits('obscure', 1, [])
     assert mismatch_of('obscure', 1)['isDoubtful']
 
@@ -229,16 +229,16 @@ def test_a_mismatch_behind_a_decorator_that_cannot_be_followed_is_doubtful():
         ('nothing', 0, 1),
     ],
 )
-def test_an_errback_gets_the_failure_or_its_id_by_the_rule_of_celery(name, args, in_front):
+def test_the_argument_check_follows_celery_on_whether_an_errback_gets_the_failure_or_a_task_id(name, args, in_front):
     assert (mismatch_of(name, args, front='Failure') or {}).get('inFront') == in_front
 
 
-def test_a_partly_known_call_may_lack_arguments_but_not_have_too_many():
+def test_a_call_whose_arguments_are_only_partly_known_may_have_too_few_arguments_but_not_too_many():
     assert mismatch_of('by_name', 0, isOpen=True) is None
     assert mismatch_of('by_name', 2, isOpen=True)['problem'] == 'too many positional arguments'
 
 
-def test_a_mismatch_has_the_parameters_without_self_and_defaults_and_reports_what_would_fit():
+def test_the_report_of_wrong_task_arguments_lists_the_parameters_of_the_task_and_what_would_be_accepted():
     assert mismatch_of('retrying', 1, front='Result', inFront=1) == {
         'parameters': 'x',
         'problem': 'too many positional arguments',

@@ -10,7 +10,7 @@ def work(number):
 
 
 @pytest.mark.parametrize(('holder', 'left'), [('merged', {}), ('survivor', {'work[7]': 'survivor'})])
-def test_a_merged_call_releases_only_its_own_lock(holder, left):
+def test_a_deduplicated_call_releases_a_celery_singleton_lock_only_if_it_holds_that_lock(holder, left):
     locks = {'work[7]': holder}
     methods = {
         '__module__': 'celery_singleton.singleton',

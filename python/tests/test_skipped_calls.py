@@ -53,14 +53,14 @@ def lab(monkeypatch):
 
 
 @pytest.mark.parametrize('verdict', ['Wait', 'Restart'])
-def test_a_call_that_reaches_a_cordoned_pod_is_requeued(lab, verdict):
+def test_a_task_that_reaches_a_pod_marked_for_removal_is_requeued(lab, verdict):
     lab.instructions.health_verdict = verdict
     request = lab.hold('mail')
     lab.fire_timers()
     lab.assert_requeued(request)
 
 
-def test_a_call_of_the_failing_task_is_held_until_the_verdict_changes(lab):
+def test_a_pod_that_keeps_failing_one_task_holds_calls_of_that_task_and_requeues_them_once_it_stops_all_tasks(lab):
     lab.instructions.health_verdict = 'Skip:score'
     request = lab.hold('score')
     lab.fire_timers()
@@ -70,7 +70,7 @@ def test_a_call_of_the_failing_task_is_held_until_the_verdict_changes(lab):
     lab.assert_requeued(request)
 
 
-def test_a_call_of_another_task_is_not_held_once_only_the_failing_task_is_skipped(lab):
+def test_a_pod_requeues_the_held_calls_of_other_tasks_once_it_is_barred_only_from_the_task_that_it_keeps_failing(lab):
     lab.instructions.health_verdict = 'Wait'
     request = lab.hold('mail')
     lab.instructions.health_verdict = 'Skip:score'
@@ -78,7 +78,7 @@ def test_a_call_of_another_task_is_not_held_once_only_the_failing_task_is_skippe
     lab.assert_requeued(request)
 
 
-def test_a_call_that_gets_its_rate_limit_token_after_the_ejection_is_requeued(lab):
+def test_a_rate_limited_task_is_requeued_if_its_pod_was_taken_out_of_service_while_it_waited(lab):
     bucket = Mock(can_consume=Mock(side_effect=[False, True]), expected_time=lambda _: 1)
     lab.worker.consumer.task_buckets['score'] = bucket
     request = lab.hold('score')

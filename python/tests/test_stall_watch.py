@@ -119,7 +119,7 @@ def starts(worker):
         ([must_stop, drains], ['reconnect', 'reconnect']),
     ],
 )
-def test_a_stalled_worker_reconnects_first_and_restarts_only_without_a_task(monkeypatch, facts, actions):
+def test_a_stalled_worker_reconnects_first_and_restarts_only_if_it_runs_no_task(monkeypatch, facts, actions):
     worker = Worker(monkeypatch)
     watch = stall_watch.StallWatch(worker)
     try:
@@ -132,7 +132,7 @@ def test_a_stalled_worker_reconnects_first_and_restarts_only_without_a_task(monk
     assert worker.actions == actions
 
 
-def test_the_stall_timer_restarts_for_a_connection_that_opens_after_an_outage(monkeypatch):
+def test_a_worker_that_reconnects_after_a_broker_outage_gets_a_fresh_stall_timeout(monkeypatch):
     worker = Worker(monkeypatch)
     has_outage(worker)
     watch = stall_watch.StallWatch(worker)

@@ -7,7 +7,7 @@ from celery import Celery, Task
 from arpeggio_launcher.task_layers import TaskLayers
 
 
-def test_tasks_that_share_a_class_each_pass_the_layers_once():
+def test_tasks_that_share_a_class_each_go_through_arpeggios_wrappers_exactly_once():
     class Export(Task):
         def __call__(self):
             return self.run()
@@ -68,11 +68,11 @@ class WithOwnCall(Task):
         (WithOwnCall, ['call_with_layers', '__call__', 'call_with_layers', 'charge']),
     ],
 )
-def test_a_traceback_omits_the_layers_that_the_exception_passed_through(base, expected):
+def test_a_task_traceback_omits_arpeggios_wrappers_that_the_exception_only_passed_through(base, expected):
     assert functions_in_traceback(passing, base) == expected
 
 
-def test_a_traceback_keeps_the_layer_that_raised_the_exception():
+def test_a_task_traceback_keeps_an_arpeggio_wrapper_that_raised_the_exception_itself():
     def failing(*_):
         raise ValueError('declined')
 

@@ -4,7 +4,7 @@ from pathlib import Path
 from arpeggio_launcher.connections.trusted_authorities import TrustedAuthorities
 
 
-def test_the_ca_bundle_has_the_public_authorities_and_the_current_one_of_the_secret(tmp_path, monkeypatch):
+def test_the_ca_bundle_has_the_public_cas_and_the_latest_ca_from_the_secret(tmp_path, monkeypatch):
     public, own = tmp_path / 'public.crt', tmp_path / 'ca.crt'
     public.write_text('public')
     monkeypatch.setenv('SSL_CERT_FILE', str(public))

@@ -27,18 +27,18 @@ def not_found(text):
         f'failed to perform operation on {QUEUE} due to timeout',
     ],
 )
-def test_the_consumer_reconnects_while_a_queue_is_unavailable(monkeypatch, text):
+def test_a_worker_reconnects_while_a_rabbitmq_queue_exists_but_is_unavailable(monkeypatch, text):
     monkeypatch.setattr(unavailable_queues, 'RECONNECT_SECONDS', 0)
     with pytest.raises(Transport.connection_errors, match=text):
         unavailable_queues.reconnect_if_unavailable(MagicMock(side_effect=not_found(text)))
 
 
-def test_a_missing_queue_still_ends_the_worker():
+def test_a_rabbitmq_queue_that_does_not_exist_ends_the_worker_with_not_found():
     with pytest.raises(NotFound):
         unavailable_queues.reconnect_if_unavailable(MagicMock(side_effect=not_found(f'no {QUEUE}')))
 
 
-def test_the_worker_listens_under_another_name_while_its_control_queue_is_stopped():
+def test_a_worker_listens_for_control_commands_under_another_name_while_its_pidbox_queue_is_stopped():
     pidbox, names = Pidbox(MagicMock()), []
     pidbox.node.hostname = 'celery@pod'
 

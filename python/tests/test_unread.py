@@ -18,7 +18,7 @@ from arpeggio_celery import unread
         pytest.param([0, 1, 2, 1, 2, 3], 0, id='a read starts the time again'),
     ],
 )
-def test_a_client_is_warned_if_nobody_reads_its_canvas_queue(monkeypatch, caplog, lengths, warnings):
+def test_a_client_logs_a_warning_if_no_operator_consumes_its_canvases(monkeypatch, caplog, lengths, warnings):
     watch = unread.UnreadWatch('workflows')
     for minute, length in enumerate(lengths):
         monkeypatch.setattr(unread, 'time', SimpleNamespace(monotonic=lambda now=60 * minute: now))

@@ -13,7 +13,7 @@ from arpeggio_launcher.settings.app_settings import AppSettings
 from arpeggio_launcher.settings.wire_format import wire_format_of
 
 
-def test_a_key_of_the_connection_wins_and_the_conflict_is_reported(tmp_path, monkeypatch):
+def test_priority_separator_in_the_connection_secret_overrides_the_apps_and_is_reported(tmp_path, monkeypatch):
     monkeypatch.setattr('os.environ', {})
     for key, value in {'broker': 'redis://localhost', 'prioritySeparator': '|'}.items():
         (tmp_path / key).write_text(value)
@@ -29,19 +29,19 @@ def test_a_key_of_the_connection_wins_and_the_conflict_is_reported(tmp_path, mon
 @pytest.mark.parametrize(
     ('own', 'for_commands'), [('pickle', ['pickle', 'json']), ('auth', ['auth']), ('fernet_json', ['fernet_json'])]
 )
-def test_commands_may_be_json_unless_the_app_signs_its_messages(own, for_commands):
+def test_a_worker_accepts_json_control_commands_unless_the_app_signs_its_messages(own, for_commands):
     app = Celery(set_as_current=False, accept_content=[own])
     accept_operator_commands(SimpleNamespace(app=app))
     assert (app.control.mailbox.accept, app.conf.accept_content) == (for_commands, [own])
 
 
-def test_workers_may_drive_a_step_whose_priority_is_an_enum():
+def test_workers_can_send_the_next_task_of_a_chain_themselves_if_its_priority_is_an_int_enum():
     assert _is_usable('priority', IntEnum('Priority', 'HIGH').HIGH)
     assert not _is_usable('priority', True)
 
 
 @pytest.mark.parametrize(('status', 'key'), [('SUCCESS', ''), ('FAILURE', ''), ('STARTED', 'celery-task-meta-id')])
-def test_a_claim_tells_its_script_that_a_compressed_result_is_final(status, key, monkeypatch):
+def test_a_worker_that_ends_a_canvas_step_tells_redis_whether_a_compressed_result_is_final(status, key, monkeypatch):
     app = Celery(set_as_current=False, backend='redis://localhost', result_compression='gzip')
     monkeypatch.setattr(claims, 'current_app', app)
     stored = app.backend.encode({'status': status})

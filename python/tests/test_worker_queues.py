@@ -11,7 +11,7 @@ V1 = ('memory/memory.limit_in_bytes', 'memory/memory.stat', 'rss')
 @pytest.mark.skipif(not os.path.exists('/proc/self/status'), reason='needs Linux')
 @pytest.mark.parametrize('files', [V1, V2])
 @pytest.mark.parametrize(('limit', 'lacks'), [('max', False), (2**40, False), (2**30 + 2**20, True)])
-def test_the_app_is_loaded_only_if_a_second_copy_fits_the_container(tmp_path, files, limit, lacks):
+def test_the_app_is_loaded_a_second_time_only_if_the_container_has_enough_memory(tmp_path, files, limit, lacks):
     limit_file, usage_file, label = files
     (tmp_path / 'memory').mkdir()
     (tmp_path / limit_file).write_text(f'{limit}\n')
@@ -19,7 +19,7 @@ def test_the_app_is_loaded_only_if_a_second_copy_fits_the_container(tmp_path, fi
     assert lacks_memory('self', str(tmp_path)) is lacks
 
 
-def test_workers_that_share_a_name_are_reported_with_the_queues_of_all():
+def test_workers_that_share_a_node_name_are_reported_once_with_all_their_queues():
     replies = [{'celery@pod': [{'name': name}, {'name': 'both'}]} for name in 'ab'] + [{'old@pod': {'error': 'no'}}]
     found = {node: [queue['name'] for queue in queues] for node, queues in queues_by_node(replies).items()}
     assert found == {'celery@pod': ['a', 'both', 'b']}

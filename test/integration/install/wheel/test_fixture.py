@@ -92,7 +92,7 @@ def on_error(request, exc, traceback):
     pass
 
 
-def test_tasks_run_in_the_thread_of_the_test_with_its_patches(arpeggio, monkeypatch, caplog):
+def test_the_pytest_fixture_runs_tasks_in_the_thread_of_the_test_with_its_patches(arpeggio, monkeypatch, caplog):
     monkeypatch.setitem(globals(), 'PRICE', 7)
     run = arpeggio.run({'task': 'where'}, app)
     assert run.result == [os.getpid(), threading.get_ident(), 7, 'where', 3]
@@ -100,7 +100,7 @@ def test_tasks_run_in_the_thread_of_the_test_with_its_patches(arpeggio, monkeypa
     assert [call.task for call in run.calls] == ['where']
 
 
-def test_calls_have_their_places_and_values(arpeggio):
+def test_the_pytest_fixture_records_the_workflow_path_queue_arguments_and_result_of_each_task_call(arpeggio):
     spec = {'chain': [{'task': 'echo', 'args': [[1, 2]]}, {'map': {'task': 'add', 'kwargs': {'y': 1}, 'queue': 'q'}}]}
     calls = arpeggio.run(spec, app).calls_of(add)
     assert [(each.path, each.item, each.queue, each.args, each.kwargs, each.result) for each in calls] == [
@@ -109,13 +109,13 @@ def test_calls_have_their_places_and_values(arpeggio):
     ]
 
 
-def test_each_item_of_a_chunk_is_a_call(arpeggio):
+def test_the_pytest_fixture_records_one_call_for_each_item_of_a_chunked_map(arpeggio):
     run = arpeggio.run({'map': {'task': 'echo', 'range': 3, 'chunk': 2}}, app, tasks={echo: lambda x: -x})
     assert (run.result, [call.item for call in run.calls]) == ([0, -1, -2], [0, 0, 1])
 
 
 @pytest.mark.parametrize('is_eager', [False, True])
-def test_the_own_retries_of_a_task_wait_for_the_virtual_clock(arpeggio, monkeypatch, is_eager):
+def test_the_pytest_fixture_runs_the_celery_retries_of_a_task_on_its_virtual_clock(arpeggio, monkeypatch, is_eager):
     monkeypatch.setitem(app.conf.changes, 'task_always_eager', is_eager)
     run = arpeggio.run({'task': 'patient'}, app)
     assert [call.outcome for call in run.calls] == ['Retried', 'Retried', 'Succeeded']
@@ -124,7 +124,7 @@ def test_the_own_retries_of_a_task_wait_for_the_virtual_clock(arpeggio, monkeypa
     assert app.conf.task_always_eager == is_eager
 
 
-def test_a_stand_in_is_retried_as_its_task_is_and_may_be_for_a_task_of_another_app(arpeggio):
+def test_the_pytest_fixture_retries_a_mocked_task_like_the_real_one_and_can_mock_a_task_of_another_app(arpeggio):
     retry = {'backoff': '10h', 'maxBackoff': '10h', 'jitter': False}
     tasks = {fetch: Mock(side_effect=[OSError, 'fake']), 'other.store': Mock(side_effect=[KeyError, 'stored'])}
     run = arpeggio.run({'chain': [{'task': 'fetch'}, {'task': 'other.store', 'retry': retry}]}, app, tasks=tasks)
@@ -138,20 +138,20 @@ def test_a_stand_in_is_retried_as_its_task_is_and_may_be_for_a_task_of_another_a
     tasks['other.store'].assert_called_with('fake')
 
 
-def test_a_task_replaces_itself_with_a_chord(arpeggio):
+def test_the_pytest_fixture_runs_a_task_that_replaces_itself_with_a_chord(arpeggio):
     run = arpeggio.run({'chain': [{'task': 'spread'}, {'task': 'echo'}]}, app)
     assert (run.result, run.calls[0].outcome) == ([2, 4], 'Replaced')
     assert {call.path for call in run.calls_of(add)} == {'spec.chain[0]'}
 
 
-def test_what_a_task_sends_runs_when_it_is_due(arpeggio):
+def test_the_pytest_fixture_runs_tasks_sent_by_another_task_when_they_are_due(arpeggio):
     run = arpeggio.run({'task': 'sends'}, app)
     assert [(call.path, call.args) for call in run.calls_of(echo)] == [('', ('now',))]
     run.clock.advance(3 * HOUR)
     assert run.calls[-1].args == ('later',)
 
 
-def test_an_errback_gets_the_failure_as_in_a_pool(arpeggio):
+def test_the_pytest_fixture_passes_an_errback_the_request_and_error_as_a_real_worker_does(arpeggio):
     run = arpeggio.run({'task': 'add', 'args': [1, 'a'], 'linkError': [{'task': 'on_error'}]}, app)
     request, error, _ = run.calls_of(on_error)[0].args
     assert (request.task, type(error).__name__, 'TypeError' in str(error)) == ('add', 'ChordError', True)
@@ -167,13 +167,13 @@ def test_an_errback_gets_the_failure_as_in_a_pool(arpeggio):
         ({'softTimeLimit': '1h', 'timeLimit': '2h'}, ['SoftTimeLimitExceeded'], 1),
     ],
 )
-def test_durations_overlap_and_count_for_limits(arpeggio, limits, failures, hours):
+def test_the_pytest_fixture_overlaps_simulated_durations_and_applies_time_limits(arpeggio, limits, failures, hours):
     spec = {'group': [{'task': 'echo', **limits}, {'task': 'fetch'}]}
     run = arpeggio.run(spec, app, durations={echo: '3h', 'fetch': HOUR / 2})
     assert ([each.type for each in run.failures], round(run.clock.elapsed / HOUR, 2)) == (failures, hours)
 
 
-def test_a_slow_task_is_cancelled_and_tried_again(arpeggio):
+def test_the_pytest_fixture_can_cancel_a_run_during_a_slow_task_and_then_retry_the_run(arpeggio):
     run = arpeggio.start({'task': 'fetch'}, app, durations={fetch: '1h'})
     run.cancel()
     run.finish()
@@ -183,7 +183,7 @@ def test_a_slow_task_is_cancelled_and_tried_again(arpeggio):
     assert run.result == 'real'
 
 
-def test_two_runs_take_turns_and_a_patch_between_two_moves_holds(arpeggio, monkeypatch):
+def test_the_pytest_fixture_interleaves_two_runs_and_honours_a_patch_made_while_one_is_suspended(arpeggio, monkeypatch):
     first, second = (arpeggio.start({'task': 'echo', 'args': [n], 'countdown': '1h'}, app) for n in (1, 2))
     first.suspend()
     first.clock.advance('2h')
@@ -198,7 +198,7 @@ def manifest(kind, spec):
     return f'apiVersion: arpeggio.dev/v1alpha1\nkind: {kind}\nmetadata: {{name: one}}\nspec: {spec}'
 
 
-def test_a_template_gets_its_values_and_a_schedule_its_time(arpeggio):
+def test_the_pytest_fixture_gives_a_workflow_template_its_parameters_and_a_cron_workflow_its_time(arpeggio):
     template = '{parameters: [{name: x, type: number}], task: echo, args: [{$parameter: x}]}'
     assert arpeggio.run(manifest('WorkflowTemplate', template), app, parameters={'x': 1.5}).result == 1.5
     schedule = manifest('CronWorkflow', '{cron: ["30 2 * * *"], workflow: {task: echo, args: [{$schedule: time}]}}')
@@ -206,7 +206,7 @@ def test_a_template_gets_its_values_and_a_schedule_its_time(arpeggio):
     assert arpeggio.run(schedule, app, start_at=START + 3 * HOUR).result == '2026-01-01T02:30:00Z'
 
 
-def test_runs_share_a_cache_only_if_they_get_one(arpeggio):
+def test_the_pytest_fixture_shares_cached_results_only_between_runs_that_are_given_the_same_cache(arpeggio):
     spec, cache = {'task': 'fetch', 'cache': {'ttl': '1h'}}, arpeggio.new_cache()
     runs = [arpeggio.run(spec, app, cache=each) for each in (cache, cache, None)]
     assert [(run.result, len(run.calls)) for run in runs] == [('real', 1), ('real', 0), ('real', 1)]
@@ -226,13 +226,13 @@ def test_runs_share_a_cache_only_if_they_get_one(arpeggio):
         ('nowhere.yaml', {}, 'there is no file .*nowhere.yaml'),
     ],
 )
-def test_a_mistake_is_named(arpeggio, workflow, options, said):
+def test_the_pytest_fixture_explains_a_wrong_workflow_or_option_in_its_error(arpeggio, workflow, options, said):
     with pytest.raises(WorkflowError, match=said):
         arpeggio.run(workflow, app, **options)
 
 
 @pytest.mark.parametrize('sent', [echo.s(), group(echo.s(), echo.s())])
-def test_a_task_that_waits_for_another_ends_the_test(arpeggio, sent):
+def test_the_pytest_fixture_fails_the_test_if_a_task_waits_for_the_result_of_another_task(arpeggio, sent):
     with pytest.raises(pytest.fail.Exception, match='is waiting for the result of another'):
         arpeggio.run({'task': 'fetch'}, app, tasks={fetch: lambda: sent.delay().get(disable_sync_subtasks=False)})
 
@@ -241,31 +241,31 @@ def test_a_task_that_waits_for_another_ends_the_test(arpeggio, sent):
     ('setting', 'failure'),
     [('task_time_limit', 'TimeLimitExceeded'), ('task_soft_time_limit', 'SoftTimeLimitExceeded')],
 )
-def test_the_time_limits_of_the_settings_hold(arpeggio, monkeypatch, setting, failure):
+def test_the_pytest_fixture_enforces_the_time_limits_in_the_celery_settings(arpeggio, monkeypatch, setting, failure):
     monkeypatch.setitem(app.conf.changes, setting, 60)
     assert [each.type for each in arpeggio.run({'task': 'echo'}, app, durations={echo: '1h'}).failures] == [failure]
 
 
-def test_a_rate_limit_holds_by_the_virtual_clock(arpeggio, monkeypatch):
+def test_the_pytest_fixture_enforces_the_rate_limit_of_a_task_on_its_virtual_clock(arpeggio, monkeypatch):
     monkeypatch.setitem(vars(echo), 'rate_limit', '1/h')
     run = arpeggio.run({'map': {'task': 'echo', 'range': 3}}, app)
     assert [call.at - START for call in run.calls] == [0 * HOUR, HOUR, 2 * HOUR]
 
 
-def test_a_task_keeps_what_it_has_put_into_itself(arpeggio):
+def test_the_pytest_fixture_keeps_state_stored_on_a_task_instance_between_calls(arpeggio):
     run = arpeggio.start({'chain': [{'task': 'count'}, {'task': 'count', 'immutable': True, 'countdown': '1h'}]}, app)
     run.finish()
     assert run.result == 2
 
 
-def test_the_own_backend_of_a_task_is_left_alone(arpeggio):
+def test_the_pytest_fixture_warns_about_a_task_with_its_own_backend_and_writes_nothing_to_that_backend(arpeggio):
     own = stores_apart.backend
     with pytest.warns(UserWarning, match='stores_apart has its own backend'):
         run = arpeggio.run({'task': 'stores_apart'}, app)
     assert (run.state, own.get_state(run.result), stores_apart.backend) == ('Succeeded', 'PENDING', own)
 
 
-def test_an_app_that_a_task_makes_has_its_own_broker_and_store_afterwards(arpeggio):
+def test_a_celery_app_created_inside_a_task_uses_its_own_broker_and_backend_after_the_fixture_run_ends(arpeggio):
     made = []
 
     def make():
@@ -283,11 +283,11 @@ def state_of_celery():
     return [[dict(vars(owner)) for owner in owners], of_app, of_process]
 
 
-def test_the_app_may_be_given_as_its_imported_module(arpeggio):
+def test_the_pytest_fixture_accepts_the_module_of_a_celery_app_in_place_of_the_app(arpeggio):
     assert arpeggio.run({'task': 'echo', 'args': [7]}, sys.modules[__name__]).result == 7
 
 
-def test_the_app_is_as_before_and_its_own_broker_and_store_got_nothing(arpeggio):
+def test_the_pytest_fixture_restores_the_celery_app_and_writes_nothing_to_its_real_broker_or_backend(arpeggio):
     own = echo.delay('before')
     before = state_of_celery()
     sent = []
@@ -311,7 +311,7 @@ async def doubled(self, number):
     return 2 * number
 
 
-def test_coroutine_tasks_and_stubs_are_awaited_also_from_an_async_test(arpeggio):
+def test_the_pytest_fixture_awaits_async_tasks_and_async_mocks_even_inside_a_running_event_loop(arpeggio):
     async def shout(value):
         return f'{value}!'
 
@@ -329,7 +329,7 @@ def test_coroutine_tasks_and_stubs_are_awaited_also_from_an_async_test(arpeggio)
     assert doubled._orig_run == before['_orig_run']
 
 
-def test_signals(arpeggio):
+def test_the_pytest_fixture_delivers_signals_to_a_wait_step_and_enforces_their_type_and_the_wait_limit(arpeggio):
     spec = {'chain': [{'wait': 'amount', 'type': 'integer', 'waitLimit': '48h'}, {'task': 'add', 'args': [1]}]}
     assert arpeggio.run(spec, app, signals={'amount': 2}).result == 3
     assert [each.type for each in arpeggio.run(spec, app).failures] == ['WaitLimitExceeded']
