@@ -48,12 +48,12 @@ export const keptStatusKeys = [
   'releases',
 ] as const;
 
-/** The fields of a Workflow's spec that the cache always has. `| undefined` keeps it from passing for a whole spec. */
+/** The fields of spec that the cache always has. `| undefined` makes it unassignable to `WorkflowSpec`. */
 export interface KeptSpec extends Pick<WorkflowSpec, (typeof keptSpecKeys)[number]> {
   readonly template?: { readonly name: string } | undefined;
 }
 
-/** The fields of a Workflow's status that the cache always has. The read-only list keeps it from passing for a whole one. */
+/** The fields of status that the cache always has. The read-only list makes it unassignable to `WorkflowStatus`. */
 export interface KeptStatus extends Pick<WorkflowStatus, (typeof keptStatusKeys)[number]> {
   readonly conditions?: Readonly<NonNullable<WorkflowStatus['conditions']>>;
   readonly cost?: Omit<StatusCost, 'steps'>;

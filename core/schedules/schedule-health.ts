@@ -2,6 +2,7 @@
 // run (`Skipping`, `Stuck`), or its runs keep failing (`Failing`).
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
+import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { failingText } from '#core/why/why-schedule.ts';
 import { pluralize } from '#core/why/why.ts';
@@ -39,7 +40,10 @@ function behindState(
   return { state: shown, wakeAtMs: Math.min(wakeAtMs, stuckAtMs) };
 }
 
-function blockingRun(status: CronWorkflowStatus, { schedule: { spec }, runs }: ScheduleFacts): Workflow | undefined {
+function blockingRun(
+  status: CronWorkflowStatus,
+  { schedule: { spec }, runs }: ScheduleFacts,
+): CachedWorkflow | undefined {
   if ((spec.overlap ?? 'Allow') === 'Allow' || spec.suspend === true) return undefined;
   return overlappingRunsOf(status, runs.present).toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))[0];
 }
