@@ -3,7 +3,6 @@
 import { msOf } from '#core/base/iso-date.ts';
 import type { CronWorkflowStatus } from '#core/resources/schedules/cron-workflow-status.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
-import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { failingText } from '#core/why/why-schedule.ts';
 import { pluralize } from '#core/why/why.ts';
 import type { ScheduleDecision, ScheduleFacts, ScheduleState } from './schedule-decision.ts';
@@ -29,7 +28,7 @@ export function withHealth(decision: ScheduleDecision, facts: ScheduleFacts): Sc
 
 function behindState(
   { state, wakeAtMs }: ScheduleDecision,
-  { run, skipped }: { readonly run: Workflow; readonly skipped: number },
+  { run, skipped }: { readonly run: CachedWorkflow; readonly skipped: number },
   facts: ScheduleFacts,
 ): Partial<ScheduleDecision> {
   if (state?.reason !== 'Scheduled' && state?.reason !== 'Waiting') return {};
@@ -48,7 +47,7 @@ function blockingRun(
   return overlappingRunsOf(status, runs.present).toSorted((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1))[0];
 }
 
-function skippedBehind(run: Workflow, status: CronWorkflowStatus, { schedule }: ScheduleFacts): number {
+function skippedBehind(run: CachedWorkflow, status: CronWorkflowStatus, { schedule }: ScheduleFacts): number {
   const { behind } = status;
   const before = behind?.workflow === run.metadata.name ? behind.skipped : 0;
   return before + overlapsOf(status) - overlapsOf(schedule.status);
@@ -62,7 +61,7 @@ function overlapsOf({ skips = [] }: CronWorkflowStatus = {}): number {
  * Returns when the run will count as stuck. As long as no time has been skipped, only earlier runs can show that it
  * takes too long.
  */
-function stuckAt({ metadata }: Workflow, skipped: number, { runs, schedule }: ScheduleFacts): number {
+function stuckAt({ metadata }: CachedWorkflow, skipped: number, { runs, schedule }: ScheduleFacts): number {
   const tookMs = runs.present.flatMap(({ metadata: { creationTimestamp }, status }) =>
     status?.state === 'Succeeded' ? [msOf(status.finishedAt ?? '') - msOf(creationTimestamp) || 0] : [],
   );
@@ -80,7 +79,7 @@ function maxPreviousDurationMs(beganMs: number, { lastSuccess, lastOutcome }: Cr
   return lastSuccess === undefined || lastOutcome === undefined ? 0 : beganMs - msOf(lastOutcome.time);
 }
 
-function behindText({ metadata }: Workflow, skipped: number): string {
+function behindText({ metadata }: CachedWorkflow, skipped: number): string {
   const loss =
     skipped === 0
       ? 'a scheduled run is waiting'
