@@ -3,6 +3,7 @@
 import type { Change, Topic } from '../../messages.ts';
 import { RowStore, withoutCounts } from '../rows/row-store.ts';
 import { Observable } from './observable.ts';
+import { EventStreamReader } from './event-stream.ts';
 import { asProblem, type Problem } from './problem.ts';
 import { request } from './request.ts';
 
@@ -131,28 +132,4 @@ function sleep(ms: number, stopped: AbortSignal): Promise<void> {
       { once: true },
     );
   });
-}
-
-/** An incremental parser for Server-Sent Events. It returns the data of each event, and ignores comments. */
-export class EventStreamReader {
-  #partialLine = '';
-  #data: string[] = [];
-
-  /** Consumes the next chunk of text, and returns the data of each event that the chunk completes. */
-  push(text: string): readonly string[] {
-    const lines = (this.#partialLine + text).split(/\r\n|\n|\r(?!$)/);
-    this.#partialLine = lines.pop() ?? '';
-    return lines.flatMap((line) => this.#parseLine(line));
-  }
-
-  #parseLine(line: string): readonly string[] {
-    if (line === '') {
-      if (this.#data.length === 0) return [];
-      const event = this.#data.join('\n');
-      this.#data = [];
-      return [event];
-    }
-    if (line.startsWith('data:')) this.#data.push(line.slice(line.startsWith('data: ') ? 6 : 5));
-    return [];
-  }
 }

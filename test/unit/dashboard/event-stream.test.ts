@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { EventStreamReader } from '../../../dashboard/page/connection/live-lists.ts';
+import { EventStreamReader } from '../../../dashboard/page/connection/event-stream.ts';
 
 const text = ': hello\n\ndata: {"a":1}\n\nevent: x\ndata: one\ndata: two\n\n: beat\n\ndata:last\r\n\r\n';
 
