@@ -1,6 +1,6 @@
 // Decides what a worker does after a step of a worker-driven run (a small canvas whose workers send each next step).
-// The worker first requests the sole right to continue from that step (`core/worker-driven-runs/step-claim.ts`), and the
-// reply says whether it may publish the next steps or must leave them to the operator.
+// The worker first requests the sole right to continue from that step (`core/worker-driven-runs/step-claim.ts`), and
+// the reply says whether it may publish the next steps or must leave them to the operator.
 import { decodeTaskId, run48Of } from '../base/task-id.ts';
 import { utf8Length } from '../base/utf8-length.ts';
 import { emptyEmbed } from '../celery/embed.ts';

@@ -1,6 +1,6 @@
 // Decides whether a worker ends a step of a worker-driven run (a small canvas whose workers send each next step) with
-// one script, `io/worker-driven-runs/redis/end-steps.lua`. Otherwise it claims the step first, and then sends and stores.
-// The launcher decides in the same way, and `test/support/fixtures/one-trip-steps.json` has the cases for both.
+// one script, `io/worker-driven-runs/redis/end-steps.lua`. Otherwise it claims the step first, and then sends and
+// stores. The launcher decides in the same way, and `test/support/fixtures/one-trip-steps.json` has the cases for both.
 import type { StepOutcome } from './step-claim.ts';
 
 /** A script copies its arguments, and Redis serves nobody else meanwhile. */

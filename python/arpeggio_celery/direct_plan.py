@@ -1,7 +1,8 @@
 """Decides whether workers can drive a canvas without the operator, and numbers its tasks as the operator's plan will.
 
-`Sender` calls `plan_of`. The rules are those of `stages.ts` and `choose-driver.ts` in `core/worker-driven-runs/`. A canvas
-that the operator might reject or correct goes to the operator, so that the caller gets the same result either way.
+`Sender` calls `plan_of`. The rules are those of `stages.ts` and `choose-driver.ts` in `core/worker-driven-runs/`. A
+canvas that the operator might reject or correct goes to the operator, so that the caller gets the same result either
+way.
 """
 
 from __future__ import annotations

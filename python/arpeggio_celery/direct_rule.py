@@ -1,7 +1,7 @@
 """Reads from Redis the rule that lets a client send a canvas straight to its tasks' queues, bypassing the operator.
 
-The operator publishes the rule (`core/worker-driven-runs/direct-rule.ts`), and `DirectSender` caches it. Without a rule,
-every canvas goes to the operator. The same hash says whether the TaskQueue has `spec.leaving`.
+The operator publishes the rule (`core/worker-driven-runs/direct-rule.ts`), and `DirectSender` caches it. Without a
+rule, every canvas goes to the operator. The same hash says whether the TaskQueue has `spec.leaving`.
 """
 
 from __future__ import annotations

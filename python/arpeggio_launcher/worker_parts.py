@@ -51,9 +51,6 @@ from .results.one_trip_results import OneTripResults
 from .results.second_result_store import SecondResultStore
 from .results.step_claims import Claims
 from .sending.retrying_publisher import RetryingPublisher
-from .worker_driven_runs.one_trip_steps import OneTripSteps
-from .worker_driven_runs.prepared_sending import PreparedSending
-from .worker_driven_runs.step_endings import StepEndings
 from .settings.app_settings import AppSettings
 from .shared_with_operator import VOLUME_PATH
 from .startup.hooks import StartupHooks
@@ -63,6 +60,9 @@ from .suspects.isolation import Isolation
 from .task_layers import TaskLayers
 from .unique.merged_calls import MergedCalls
 from .unique.primary_calls import PrimaryCalls
+from .worker_driven_runs.one_trip_steps import OneTripSteps
+from .worker_driven_runs.prepared_sending import PreparedSending
+from .worker_driven_runs.step_endings import StepEndings
 
 
 class WorkerParts:

@@ -26,10 +26,10 @@ from ..consuming.record_entries import entry_of
 from ..dead_letters.faults import Fault, envelope_in, fault_in, fault_in_envelope
 from ..dead_letters.writer import keep_dead_letter, message_in
 from ..pod_status import log
-from ..worker_driven_runs.step_endings import StepEndings
 from ..shared_with_operator import STEP_ID_HEADER
 from ..step_ids import step_header_of, step_of_client_id
 from ..unique.primary_calls import PrimaryCalls
+from ..worker_driven_runs.step_endings import StepEndings
 
 # The same as `messageId` in `io/brokers/message-text.ts`.
 ID_PATTERNS = [re.compile(rf'"{name}":\s*"([^"\\]+)"') for name in ('id', 'correlation_id')]

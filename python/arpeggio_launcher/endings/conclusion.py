@@ -33,8 +33,8 @@ if TYPE_CHECKING:
     from ..kept_logs.manager import LogManager
     from ..liveness.ejection import Ejection
     from ..liveness.work_done import WorkDone
-    from ..worker_driven_runs.step_endings import StepEndings
     from ..unique.primary_calls import PrimaryCalls
+    from ..worker_driven_runs.step_endings import StepEndings
     from .final_hooks import FinalHooks
     from .requeues import Requeues
 

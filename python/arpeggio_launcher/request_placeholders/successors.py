@@ -1,8 +1,8 @@
 """Manages the successors of a step (`chain`, `callbacks`, `chord`) in the Celery request of a worker-driven run.
 
-In such a run, workers send each next step, as in Celery. `worker_driven_runs/step_endings.py` uses this module to detect
-that a task has changed its successors, and to remove them when the operator's engine takes over, so that Celery does
-not send them as well.
+In such a run, workers send each next step, as in Celery. `worker_driven_runs/step_endings.py` uses this module to
+detect that a task has changed its successors, and to remove them when the operator's engine takes over, so that Celery
+does not send them as well.
 """
 
 from __future__ import annotations
