@@ -117,7 +117,7 @@ describe('the pods of a Celery worker pool', () => {
     { pool: 'prefork' as const, seconds: 75 },
     { pool: 'threads' as const, seconds: 75 },
     { pool: 'gevent' as const, seconds: 135 },
-  ])('have $seconds s to finish their tasks with the Celery pool type $pool', ({ pool, seconds }) => {
+  ])('have a termination grace period of $seconds s with the Celery pool type $pool and a drainTimeout of one minute', ({ pool, seconds }) => {
     expect(podOf({}, { pool }).terminationGracePeriodSeconds).toBe(seconds);
   });
 

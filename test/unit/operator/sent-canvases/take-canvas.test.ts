@@ -117,7 +117,7 @@ test.each([
   { count: 2, room: { bound: undefined, workflows: 98 } },
   { count: 3, room: { bound: 'TooManyBytes', workflows: 0, engineRuns: 0, runs: Infinity } },
 ])(
-  'a queue accepts no more canvases once its running ones are too large in total: $count of 45 MiB leave room for $room.places',
+  'a queue accepts no more canvases once its running ones are too large in total: $count of 45 MiB leave room for $room.workflows Workflows',
   async ({ count, room }) => {
     const all = Array.from({ length: count }, () => sized(45 * mib));
     const workflows = {
