@@ -130,6 +130,13 @@ export function hasDueWaits(workflow: CachedWorkflow): boolean {
   return isTrimmed(workflow) ? workflow.trimmed.hasDueWaits === true : workflow.status?.waitingFor !== undefined;
 }
 
+/** Updates `hasDueWaits` of a trimmed Workflow after this patch of its status. `null` has removed the field. */
+export function withDueWaitsOf(workflow: CachedWorkflow, patch: { readonly waitingFor?: unknown }): CachedWorkflow {
+  if (!isTrimmed(workflow) || patch.waitingFor === undefined) return workflow;
+  const { hasDueWaits: _before, ...facts } = workflow.trimmed;
+  return { ...workflow, trimmed: patch.waitingFor === null ? facts : { ...facts, hasDueWaits: true } };
+}
+
 /** Whether the template has `spec.limit`. */
 export function hasLimit(template: CachedTemplate): boolean {
   return isTrimmed(template) ? template.trimmed.hasLimit === true : Object.hasOwn(template.spec ?? {}, 'limit');

@@ -1,5 +1,6 @@
 // Updates the status subresource of a Kubernetes object with a JSON patch, under optimistic concurrency.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
+import { isTrimmed } from '#core/resources/trimmed.ts';
 import { fieldManager } from './apply.ts';
 import type { KubeClient } from './client.ts';
 import type { KubeObject } from './object.ts';
@@ -30,7 +31,7 @@ export async function patchStatus<T extends KubeObject & { readonly status?: obj
     contentType: 'application/json-patch+json',
     body: stringifyJson([
       { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
-      ...operationsOf(object.status, patch),
+      ...operationsOf(object, patch),
     ]),
   });
   const { metadata } = withoutManagedFields(JSON.parse(text) as KubeObject);
@@ -48,7 +49,8 @@ function patched(status: object | undefined, patch: object): object {
 }
 
 /** Builds a JSON patch, because a merge patch would remove every `null` inside a user's result. */
-function operationsOf(status: object | undefined, patch: object): readonly object[] {
+function operationsOf(object: { readonly status?: object }, patch: object): readonly object[] {
+  const { status } = object;
   const members = Object.entries(patch).filter(([, value]) => value !== undefined);
   if (status === undefined) {
     return [{ op: 'add', path: '/status', value: Object.fromEntries(members.filter(([, value]) => value !== null)) }];
@@ -57,8 +59,8 @@ function operationsOf(status: object | undefined, patch: object): readonly objec
     const path = `/status/${name}`;
     if (value !== null) return [{ op: 'add', path, value: value as unknown }];
     // Removing a missing field is an error, which is reported before the version is compared. Adding the field first
-    // ensures that a concurrent change is reported as `Conflict`.
-    return name in status
+    // ensures that a concurrent change is reported as `Conflict`. A trimmed object may lack a field that exists.
+    return name in status || isTrimmed(object)
       ? [
           { op: 'add', path, value: '' },
           { op: 'remove', path },

@@ -293,7 +293,7 @@ export class Reflector<T extends KubeObject, S extends KubeObject & Trimmed = ne
   }
 
   #refined(object: T | S): T | S {
-    if (isTrimmed(object)) return object;
+    if (isTrimmed(object)) return this.#options.trimming?.trimAgain(object) ?? object;
     return this.whole.trim(this.#options.refine?.(object) ?? object);
   }
 

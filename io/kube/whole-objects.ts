@@ -11,6 +11,8 @@ import { readObject } from './verbs.ts';
 export interface Trimming<T, S> {
   /** Returns the object itself if it is to be stored whole. */
   readonly trim: (object: T) => T | S;
+  /** Trims the metadata and status that a write has added to a trimmed object. */
+  readonly trimAgain: (object: S) => S;
   /** Whether the whole object is needed only for the work that follows its latest change. Default: no. */
   readonly hasEnded?: (object: T) => boolean;
   /** The size of the cache for objects in use. Ended and large ones get half as much, for a short time. */

@@ -21,7 +21,14 @@ import type { Config } from '../config.ts';
 import { poolGroups, queueGroups, scheduleGroups, workflowGroups } from './object-groups.ts';
 import type { Deployment, Pod } from './observed-objects.ts';
 import { trimPod } from './trim-pod.ts';
-import { trimSchedule, trimTemplate, trimWorkflow } from './trim-objects.ts';
+import {
+  trimSchedule,
+  trimScheduleAgain,
+  trimTemplate,
+  trimTemplateAgain,
+  trimWorkflow,
+  trimWorkflowAgain,
+} from './trim-objects.ts';
 
 /** The watch caches of the cluster's objects. They are synced before any controller starts. */
 export interface Reflectors {
@@ -116,9 +123,9 @@ export function openReflectors(
 function trimmingFor({ memoryBytes = 0 }: OpenReflectorsOptions['config']) {
   const hasEnded = ({ status }: Workflow): boolean => status?.finishedAt !== undefined;
   return {
-    workflows: { trim: trimWorkflow, hasEnded, cacheBytes: memoryBytes / 32 },
-    templates: { trim: trimTemplate, cacheBytes: memoryBytes / 128 },
-    schedules: { trim: trimSchedule, cacheBytes: memoryBytes / 128 },
+    workflows: { trim: trimWorkflow, trimAgain: trimWorkflowAgain, hasEnded, cacheBytes: memoryBytes / 32 },
+    templates: { trim: trimTemplate, trimAgain: trimTemplateAgain, cacheBytes: memoryBytes / 128 },
+    schedules: { trim: trimSchedule, trimAgain: trimScheduleAgain, cacheBytes: memoryBytes / 128 },
   };
 }
 

@@ -17,6 +17,7 @@ import {
   keptSpecKeys,
   keptSpecOf,
   keptStatusKeys,
+  knownStatusOf,
   type CachedSchedule,
   type CachedTemplate,
   type CachedWorkflow,
@@ -68,9 +69,8 @@ export function trimWorkflow(workflow: Workflow): CachedWorkflow {
   const bytes = heapBytesOf(workflow);
   if (bytes <= maxWholeBytes) return workflow;
   const spec = keptSpecOf(workflow);
-  return copyOf<TrimmedWorkflow>({
-    ...headOf(workflow),
-    ...defined({ status: workflow.status && trimStatus(workflow.status) }),
+  return trimWorkflowAgain({
+    ...workflow,
     trimmed: {
       ...factsOf(workflow, bytes),
       keptSpec: { ...pick(spec, keptSpecKeys), template: spec.template && { name: spec.template.name } },
@@ -81,25 +81,39 @@ export function trimWorkflow(workflow: Workflow): CachedWorkflow {
   });
 }
 
+export function trimWorkflowAgain(workflow: TrimmedWorkflow): TrimmedWorkflow {
+  const status = knownStatusOf(workflow);
+  return copyOf({ ...headOf(workflow), ...(status && { status: trimStatus(status) }), trimmed: workflow.trimmed });
+}
+
 export function trimTemplate(template: WorkflowTemplate): CachedTemplate {
-  const [bytes, { status }] = [heapBytesOf(template), template];
+  const bytes = heapBytesOf(template);
   if (bytes <= maxWholeBytes) return template;
+  const trimmed = { ...factsOf(template, bytes), ...(hasLimit(template) && { hasLimit: true as const }) };
+  return trimTemplateAgain({ ...template, trimmed });
+}
+
+export function trimTemplateAgain(template: TrimmedTemplate): TrimmedTemplate {
+  const { status, trimmed } = template;
   const conditions = trimConditions(status?.conditions);
-  return copyOf<TrimmedTemplate>({
+  return copyOf({
     ...headOf(template),
     ...(status && { status: { ...pick(status, ['observedGeneration']), ...defined({ conditions }) } }),
-    trimmed: { ...factsOf(template, bytes), ...(hasLimit(template) && { hasLimit: true }) },
+    trimmed,
   });
 }
 
-/** The status stays whole, because it lists the runs that may start. It grows only with their number. */
 export function trimSchedule(schedule: CronWorkflow): CachedSchedule {
   const { metadata, spec, status } = schedule;
   const bytes = heapBytesOf([metadata, spec]);
   if (bytes <= maxWholeBytes) return schedule;
   const { workflow: _workflow, workflowLabels: _labels, ...kept } = spec;
-  const trimmed = factsOf(schedule, bytes + heapBytesOf(status));
-  return copyOf<TrimmedSchedule>({ ...headOf(schedule), spec: kept, ...defined({ status }), trimmed });
+  return trimScheduleAgain({ ...schedule, spec: kept, trimmed: factsOf(schedule, bytes + heapBytesOf(status)) });
+}
+
+/** The status stays whole, because it lists the runs that may start. It grows only with their number. */
+export function trimScheduleAgain(schedule: TrimmedSchedule): TrimmedSchedule {
+  return copyOf({ ...schedule, ...headOf(schedule) });
 }
 
 export function trimStatus(status: WorkflowStatus): WorkflowStatus {
@@ -145,7 +159,7 @@ function trimConditions(conditions: WorkflowStatus['conditions']): WorkflowStatu
     .map((each) => ({ ...each, message: truncateText(each.message, scheduleLimits.failureCharacters) }));
 }
 
-function headOf<T extends Workflow | WorkflowTemplate | CronWorkflow>(
+function headOf<T extends TrimmedWorkflow | TrimmedTemplate | TrimmedSchedule>(
   object: T,
 ): Pick<T, 'apiVersion' | 'kind' | 'metadata'> {
   const { labels, annotations, ownerReferences } = object.metadata;

@@ -16,7 +16,14 @@ import {
   type StatusDue,
 } from '#core/workflow/status/status-due.ts';
 import { heapBytesOf } from '#core/base/heap-bytes.ts';
-import { knownStatusOf, isTrimmed, largeObjectBytes, type CachedWorkflow } from '#core/resources/trimmed.ts';
+import {
+  hasDueWaits,
+  knownStatusOf,
+  isTrimmed,
+  largeObjectBytes,
+  withDueWaitsOf,
+  type CachedWorkflow,
+} from '#core/resources/trimmed.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/patch-status.ts';
@@ -205,7 +212,8 @@ export class WorkflowStatusWriter {
   async #store(workflow: CachedWorkflow, patch: object): Promise<void> {
     const { client, reflectors, canvasRuns, nowMs } = this.#deps;
     if (isStoredCanvasRun(workflow)) return canvasRuns.patchStatus(workflow, patch);
-    const write = async (): Promise<void> => reflectors.workflows.adopt(await this.#patch(client, workflow, patch));
+    const write = async (): Promise<void> =>
+      reflectors.workflows.adopt(withDueWaitsOf(await this.#patch(client, workflow, patch), patch));
     const bytes = isTrimmed(workflow) ? workflow.trimmed.bytes : heapBytesOf(workflow.spec);
     if (bytes < largeObjectBytes) return write();
     await this.#largeWrites.run(objectPath(resources.workflows, workflow.metadata), write);
@@ -251,14 +259,14 @@ function nextRequeue(current: WorkflowStatus | undefined, due: StatusDue, nowMs:
  * wrote. If it ends the Workflow, it removes `liveRunFields`.
  */
 function removedFields(workflow: CachedWorkflow, next: WorkflowStatus): object {
-  if (workflow.status === undefined) return {};
-  const mayHave = (key: keyof WorkflowStatus): boolean => isTrimmed(workflow) || workflow.status?.[key] !== undefined;
+  const current = knownStatusOf(workflow);
+  if (current === undefined) return {};
+  const has = (key: keyof WorkflowStatus): boolean =>
+    key === 'waitingFor' ? hasDueWaits(workflow) : current[key] !== undefined;
   // `blockedBy` would hide the new state in `kubectl get`.
   const withoutRun = next.finishedAt === undefined ? (['blockedBy'] as const) : liveRunFields;
   const removable = next.rev === undefined ? withoutRun : transientFields;
-  return Object.fromEntries(
-    removable.filter((key) => mayHave(key) && next[key] === undefined).map((key) => [key, null]),
-  );
+  return Object.fromEntries(removable.filter((key) => has(key) && next[key] === undefined).map((key) => [key, null]));
 }
 
 /**

@@ -1,17 +1,27 @@
+import { pino } from 'pino';
 import { expect, expectTypeOf, test } from 'vitest';
 import { heapBytesOf } from '#core/base/heap-bytes.ts';
 import { gitopsOwnerOf } from '#core/resources/gitops-owner.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { awaitedTemplatesOf, hasDueWaits, hasSentCanvas, isTrimmed, type KeptSpec } from '#core/resources/trimmed.ts';
+import {
+  awaitedTemplatesOf,
+  hasDueWaits,
+  hasSentCanvas,
+  isTrimmed,
+  type KeptSpec,
+  type TrimmedWorkflow,
+} from '#core/resources/trimmed.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { runMetadata, scheduledRunOf } from '#core/schedules/scheduled-run.ts';
 import { contenderOf } from '#core/workflow/admission/limit-queue.ts';
+import { Reflector } from '#io/kube/reflector.ts';
+import { resources } from '#io/kube/resource.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';
 import { isLive, showsResult, ttlMsOf } from '#operator/controllers/workflow/workflow-settings.ts';
 import { WorkflowStatusWriter } from '#operator/controllers/workflow/workflow-status-writer.ts';
-import { trimSchedule, trimTemplate, trimWorkflow } from '#operator/observed/trim-objects.ts';
+import { trimSchedule, trimTemplate, trimWorkflow, trimWorkflowAgain } from '#operator/observed/trim-objects.ts';
 import type { Reflectors } from '#operator/observed/reflectors.ts';
 import { loadTemplatesWithinLimit, templatesTooLarge } from '#operator/observed/whole-templates.ts';
 
@@ -170,4 +180,47 @@ test("the statuses of a namespace's large Workflows are written one at a time, a
   await Promise.all(writes);
   expect(writer.sizeDelayMs(first, { awaitsStatus: false })).toBeGreaterThan(5_000);
   expect(writer.sizeDelayMs(first, { awaitsStatus: true })).toBe(0);
+});
+
+/** Writes a status through the operator's cache, whose API server replies with the metadata of the whole object. */
+async function afterStatusWrite(whole: Workflow, status: WorkflowStatus) {
+  const operations: unknown[] = [];
+  const call = ({ body }: { body?: string }): Promise<string> => {
+    if (body === undefined)
+      return Promise.resolve(JSON.stringify({ metadata: { resourceVersion: '1' }, items: [whole] }));
+    operations.push(...(JSON.parse(body) as unknown[]));
+    return Promise.resolve(JSON.stringify({ metadata: { ...whole.metadata, resourceVersion: '2' } }));
+  };
+  const trimming = { trim: trimWorkflow, trimAgain: trimWorkflowAgain, cacheBytes: 0 };
+  const options = { client: { call, watch: () => [] }, scope: { resource: resources.workflows }, namespaces: [] };
+  const workflows = new Reflector<Workflow, TrimmedWorkflow>({
+    ...options,
+    log: pino({ enabled: false }),
+    trimming,
+  } as never);
+  const stop = new AbortController();
+  const running = workflows.run(stop.signal);
+  await expect.poll(() => workflows.list().length).toBe(1);
+  stop.abort();
+  await running;
+  const writer = new WorkflowStatusWriter({ client: { call }, reflectors: { workflows }, nowMs: () => 0 } as never);
+  await writer.write(workflows.list()[0]!, status);
+  return { cached: workflows.list()[0]!, operations };
+}
+
+test('the cached summary of a large Workflow stays small after the operator has written its status', async () => {
+  const whole = workflowWith({ metadata: { annotations: { note: text } }, status: { state: 'Pending' } });
+  const conditions = [{ type: 'Succeeded', status: 'Unknown', message: text }];
+  const { cached } = await afterStatusWrite(whole, { state: 'WaitingForLimit', conditions } as WorkflowStatus);
+  expect(cached).toMatchObject({ metadata: { resourceVersion: '2' }, status: { state: 'WaitingForLimit' } });
+  expect(JSON.stringify(cached).length).toBeLessThan(1_500);
+});
+
+test('a large Workflow that ends while it awaits a signal loses status.waitingFor, and keeps its result', async () => {
+  const status = { home, state: 'WaitingForSignal', waitingFor: [many], result: 1 };
+  const next = { state: 'Failed', finishedAt: ended.finishedAt, rev: 2 } as const;
+  const { cached, operations } = await afterStatusWrite(workflowWith({ spec: large, status }), next);
+  const removals = operations.filter((each) => (each as { op: string }).op === 'remove');
+  expect(removals).toEqual([{ op: 'remove', path: '/status/waitingFor' }]);
+  expect([isTrimmed(cached), hasDueWaits(cached)]).toEqual([true, false]);
 });
