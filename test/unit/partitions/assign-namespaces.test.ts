@@ -41,13 +41,16 @@ describe('when several operators divide the namespaces among themselves, a names
       used: 'constructor',
       want: 'X: constructor',
     },
-  ])('$why', ({ from, want, ...rest }) => {
-    const demand = demandOf(rest);
-    expect(textOf(assignNamespaces(sharesOf(from), demand.inUse, demand))).toBe(want);
-  });
+  ])(
+    'is assigned so that the load stays even and linked namespaces stay together: it $why',
+    ({ from, want, ...rest }) => {
+      const demand = demandOf(rest);
+      expect(textOf(assignNamespaces(sharesOf(from), demand.inUse, demand))).toBe(want);
+    },
+  );
 });
 
-test('two groups of namespaces that become linked move to a single operator, but only after the old operator has released them', () => {
+test('two groups of namespaces that now have to share an operator move to a single one, but only after the old operator has released them', () => {
   const groups = [
     ['a', 'b'],
     ['c', 'd'],
@@ -60,7 +63,7 @@ test('two groups of namespaces that become linked move to a single operator, but
   expect(textOf(completeMoves(asked, ['c', 'd']))).toBe('X: a b c d; Y:');
 });
 
-describe('the namespaces of an operator that is gone are reassigned to the remaining operators', () => {
+describe('when one of several operators that divide the namespaces among themselves is gone', () => {
   test.each([
     { why: 'only its namespaces move', from: 'X: a b; Y: c d e; Z: f', want: 'Y: c d e; Z: a b f' },
     { why: 'its namespaces are divided among the others', from: 'X: a b; Y: c; Z: d', want: 'Y: a c; Z: b d' },
@@ -68,7 +71,7 @@ describe('the namespaces of an operator that is gone are reassigned to the remai
     { why: 'moves to it are abandoned', from: 'X:; Y: a>X b', want: 'Y: a b' },
     { why: 'a namespace without objects keeps an owner', from: 'X: g; Y: a', want: 'Y: a g' },
     { why: 'no assignment remains if it was the last', from: 'X: a', want: '' },
-  ])('$why', ({ from, want }) => {
+  ])('its namespaces are reassigned to the remaining operators: $why', ({ from, want }) => {
     expect(textOf(withoutOperators(sharesOf(from), ['X'], demandOf({})))).toBe(want);
   });
 });
@@ -87,7 +90,7 @@ describe('rebalancing the namespaces evenly over several operators', () => {
       want: 'X: a b>Y; Y: c d',
     },
     { why: 'separates busy namespaces', from: 'X: a b; Y: c; Z: d', busy: ['a', 'b'], want: 'X: a>Z b; Y: c; Z: d>Y' },
-  ])('$why', ({ from, want, ...rest }) => {
+  ])('moves a namespace only if that spreads the load better: it $why', ({ from, want, ...rest }) => {
     const demand = demandOf(rest);
     const even = rebalancePartitions(sharesOf(from), demand);
     expect(textOf(even)).toBe(want);

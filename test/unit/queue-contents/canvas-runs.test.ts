@@ -15,7 +15,7 @@ test.each([
   [{ retryFailed: 1 }, runOf('Failed', { retryFailed: 1 }), undefined],
   [{ promote: true }, runOf('Succeeded'), 'Workflow'],
 ])(
-  'the patch %j of a CanvasRun (a run stored only in Redis) becomes the matching request to the operator, unless already applied',
+  'the patch %j of a CanvasRun (a run stored only in Redis) asks the operator to cancel it, retry it or create its Workflow, unless already done',
   (spec, run, wish) => {
     expect(actionOfPatch({ spec }, run)).toEqual({ ok: true, value: wish });
   },
@@ -64,7 +64,7 @@ test.each([
   ['state=Succeeded', true],
   ['state=NoQueue', true],
 ])(
-  'listing CanvasRuns avoids scanning all runs that workers drive themselves only if the selector allows that ("%s": %s)',
+  'listing CanvasRuns skips the runs whose workers send each next step themselves only if the selector cannot match them ("%s": %s)',
   (text, skipsWorkerDriven) => {
     const fields = parseSelector(text);
     expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { skipsWorkerDriven } });
@@ -78,7 +78,7 @@ test.each([
   ['text=facade', undefined],
   ['text=2027-01-01', undefined],
 ])(
-  'a text search of CanvasRuns narrows the runs that workers drive themselves by id only if the text looks like an id ("%s": %s)',
+  'a search among runs whose workers send each next step themselves filters by run id only if the text looks like an id ("%s": %s)',
   (text, workerDrivenWith) => {
     const fields = parseSelector(text);
     expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { workerDrivenWith } });

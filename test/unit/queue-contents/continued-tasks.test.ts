@@ -6,7 +6,7 @@ test.each([
   ['cannot be opened', fail('Redis is away'), 503],
   ['is gone', undefined, 404],
 ])(
-  "a paged list of a Workflow's tasks fails if its cursor is inside a run that %s, and otherwise only warns",
+  "listing a Workflow's tasks gives only a warning if its run %s, but fails if the request continues a page within that run",
   async (_, opened, code) => {
     const tasks = new WorkflowTasks({
       gateway: { list: () => Promise.resolve([]), mayShow: () => Promise.resolve(true) },

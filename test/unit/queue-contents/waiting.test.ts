@@ -28,7 +28,7 @@ test.each([
     seconds: 7_200,
   },
 ])(
-  'the estimated wait of a task in a queue is $is',
+  "a queued task's wait is estimated from its position, its eta and the rate at which workers take tasks: the estimate is $is",
   ({ status, paused = false, eta, isScheduled = false, seconds }) => {
     expect(expectedWaitSeconds({ position: 5_800, isScheduled, eta }, { spec: { paused }, status }, nowMs)).toBe(
       seconds,

@@ -108,7 +108,7 @@ describe('the tasks that the API lists for a Workflow', () => {
     expect(sizes).toEqual([5, 5, 2]);
   });
 
-  test('can be selected by the fields that a user sees', () => {
+  test('can be filtered with a field selector on their task name, item index, state or Workflow', () => {
     const run = aRun(spec, { resize: [done(3), done(7, 1)] });
     const paths = (selector: string): string[] =>
       shown(run, selector).map(({ path, member }) => `${path} ${member ?? ''}`);

@@ -25,7 +25,7 @@ test("pods of a pool's new release can be told from older pods, and a rollback r
   expect(applied('A', next).spec).toEqual(desired.spec);
 });
 
-test("a terminating pod of a pool's old release stops counting ten seconds after its deletion was requested, however long its grace period", () => {
+test("a terminating pod with a pool's old template no longer holds up the rollout ten seconds after its deletion, however long its grace period", () => {
   const pod = { metadata: { deletionTimestamp: '1970-01-01T01:00:00Z', deletionGracePeriodSeconds: 3_600 } };
   const reflectors = { deployments: { get: () => earlier }, pods: { group: () => [pod] } } as unknown as Reflectors;
   const pool = { metadata: { ...metadata, uid: 'pool' }, spec: {} } as unknown as WorkerPool;

@@ -26,7 +26,7 @@ function outcomeOf(policy: WaitForRelease, first: Partial<PoolReleases>, ...late
   return verdict.wait === undefined ? (verdict.older?.reason ?? 'starts') : 'waits';
 }
 
-describe("depending on the rollout of its worker pool's latest release, a new workflow run", () => {
+describe('a new workflow run that prefers the latest release (pod template) of its worker pool', () => {
   test.for<[string, Partial<PoolReleases>, string]>([
     ['starts if all pods have the release', { pods: pods('BB') }, 'starts'],
     ['starts during a restart, whose pods have the same release', { pods: pods('Bb') }, 'starts'],
@@ -38,7 +38,7 @@ describe("depending on the rollout of its worker pool's latest release, a new wo
     ['starts at once on a release that has failed', { failure: 'it exited' }, 'ReleaseFailed'],
     ['starts at once on a release that is overdue', { isOverdue: true }, 'ReleaseStalled'],
     ['starts at once on a restored template', { template: 'A', pods: [] }, 'ReleaseUndone'],
-  ])('%s', ([, facts, outcome]) => {
+  ])('waits only while a healthy rollout of that release is in progress: it %s', ([, facts, outcome]) => {
     expect(outcomeOf('Preferred', facts)).toBe(outcome);
   });
 });
@@ -73,7 +73,7 @@ describe('a workflow run that waits for its worker pool to roll out release B in
       ],
       'ReleaseStalled',
     ],
-  ])('%s', ([, later, outcome]) => {
+  ])('by default waits until the rollout ends, fails, stalls or is undone: it %s', ([, later, outcome]) => {
     expect(outcomeOf('Preferred', {}, ...later)).toBe(outcome);
     expect(outcomeOf('Required', {}, ...later)).toBe(outcome === 'starts' ? 'starts' : 'waits');
   });

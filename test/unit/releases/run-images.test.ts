@@ -10,7 +10,7 @@ const charged = (before: RunCost | undefined, step: number, ...ranOn: RanImage[]
     packRunCost(withCharges(before, new Map([[step, { ...emptyCharge('r', step, 't'), interrupted: 1, ranOn }]]))),
   );
 
-test('the stored cost of a run records which steps ran on each container image, and keeps its other totals', () => {
+test("a run's stored resource usage lists which steps ran on each container image, without losing its other totals", () => {
   const cost = charged(charged(charged(undefined, 2, ran('1')), 1, ran('1'), ran('2')), 3);
   expect(cost?.images).toEqual([
     { ...ran('1'), steps: [1, 2] },

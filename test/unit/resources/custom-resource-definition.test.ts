@@ -65,7 +65,7 @@ describe('the checker for structural CRD schemas', () => {
       schema: { type: 'object', properties: { a: text }, additionalProperties: text },
       says: 'x: has both properties and additionalProperties',
     },
-  ])('finds $why', ({ schema, says }) => {
+  ])('reports the path and the problem for a schema with $why', ({ schema, says }) => {
     expect(findStructuralViolations(schema, 'x')).toContain(says);
   });
 });
@@ -75,13 +75,13 @@ describe.each(resourceKinds)('the CRD of %s', (kind) => {
     expect(findStructuralViolations(buildObjectSchema(kind), kind)).toEqual([]);
   });
 
-  test('fits into the annotation of plain kubectl apply, with room for new fields', () => {
+  test('fits into the last-applied annotation of client-side `kubectl apply`, with room for new fields', () => {
     // kubectl writes each of these characters as an escape of six bytes. The API server allows 262,144 bytes.
     const annotation = JSON.stringify(buildCustomResourceDefinition(kind)).replaceAll(/[<>&]/g, '\\u0000');
     expect(Buffer.byteLength(annotation)).toBeLessThan(240_000);
   });
 
-  test('differs from the schema with full-length descriptions only in its descriptions', () => {
+  test('keeps all its validation rules when its descriptions are shortened', () => {
     const checksOf = (schema: OpenApiSchema): string =>
       JSON.stringify(schema, (key, value: unknown) => (key === 'description' ? undefined : value));
     expect(checksOf(schemaOf(kind))).toBe(checksOf(buildObjectSchema(kind)));
@@ -192,7 +192,7 @@ describe('the Workflow CRD', () => {
     },
   );
 
-  test('omits `minLength` from a field only where another check implies it', () => {
+  test("omits `minLength` from a field only if the field's other validation rules already reject an empty string", () => {
     expect(schemaAt('Workflow', 'spec.group[].timeLimit')).not.toHaveProperty('minLength');
     expect(schemaAt('Workflow', 'spec.group[].when')).toHaveProperty('minLength', 1);
   });

@@ -12,7 +12,7 @@ describe("the CEL rule that makes a Workflow's spec immutable", () => {
     );
   });
 
-  test('lists the fields that may change', () => {
+  test('exempts exactly the fields that control a run, such as `suspend`, `cancel` and `deadline`', () => {
     expect(mutableSpecKeys).toEqual([
       'suspend',
       'cancel',
@@ -29,7 +29,7 @@ describe("the CEL rule that makes a Workflow's spec immutable", () => {
     expect(chart).toContain(buildFrozenSpecExpression());
   });
 
-  test('covers every key that a spec has', () => {
+  test('applies to every spec field that is not listed as mutable', () => {
     const ofRoot = Object.keys(elementSchema.shape).filter((key) => !Object.hasOwn(stepFields, key));
     const frozen = [...new Set([...ofRoot, ...Object.keys(runFields)])].filter((key) => !mutableSpecKeys.includes(key));
     expect(frozen.sort()).toEqual([

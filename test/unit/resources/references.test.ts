@@ -152,7 +152,7 @@ describe('the name of a step in a Workflow spec', () => {
       spec: { task: 't', link: [named('a')] },
       says: 'spec.link[0].name: unknown field',
     },
-  ])('$why', ({ spec, says }) => {
+  ])('is rejected if it is duplicated, malformed or misplaced: it $why', ({ spec, says }) => {
     expect(problemsOf(spec)).toContain(says);
   });
 
@@ -176,7 +176,7 @@ describe('a {"$result": …} reference to an earlier step\'s result', () => {
       args: [{ $result: 'a', other: 1 }],
       says: 'the object must have no other keys',
     },
-  ])('$why', ({ args, says }) => {
+  ])('is rejected if it is malformed: it $why', ({ args, says }) => {
     expect(problemsOf({ chain: [named('a'), { task: 't', args }] })).toContain(says);
   });
 
@@ -233,7 +233,7 @@ describe('the `when` condition of a Workflow step', () => {
       when: 'true'.padEnd(2049),
       says: 'spec.chain[1].when: is longer than 2048 characters',
     },
-  ])('$why', ({ when, says }) => {
+  ])('is rejected unless it is a usable boolean expression: it $why', ({ when, says }) => {
     expect(problemsOf({ chain: [named('a'), { task: 't', when }] })).toContain(says);
   });
 

@@ -107,7 +107,7 @@ describe('the step names inside a WorkflowTemplate that a Workflow step uses', (
     expect(names?.[5]).toMatch(/^_[0-9a-f]{8}_n+__my_t__x$/);
   });
 
-  test("are also prefixed in `until` conditions, and the signal names of `wait` steps get the template's path", () => {
+  test("are also prefixed in `until` conditions, and the signal that a `wait` step awaits is prefixed with the template's path", () => {
     const repeat = { body: { name: 'x', wait: 'ok' }, until: 'steps.x.result', maxTimes: 2 };
     const chain = [step('outer'), step('outer', {}, { name: 'second' })];
     const text = stringifyJson(running({ chain }, { outer: { chain: [step('ask-me')] }, 'ask-me': { repeat } }));
@@ -228,7 +228,7 @@ test.each<[string, object, string]>([
   ['gives a wrong value', { chain: [step('timed', { v: 'soon' })] }, 'must be a duration'],
   ['uses itself', { chain: [step('own')] }, 'own → own'],
 ])(
-  "a WorkflowTemplate's use of other templates is validated before any Workflow runs it: a template that %s",
+  'validating a WorkflowTemplate finds mistakes in its use of other templates before any Workflow runs it (case: a template that %s)',
   (_, own, says) => {
     const parsed = parseTemplate(own);
     if (!parsed.ok) throw new Error(said(parsed));

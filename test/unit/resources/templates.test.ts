@@ -148,7 +148,7 @@ describe('a Workflow made from a WorkflowTemplate', () => {
   const template = { ...passing({ type: 'integer' }), deadline: '1h', ttlAfterFinished: '1h' };
   const made = specOf(template, { v: 1 }, { deadline: '5m' });
 
-  test('keeps its own fields, inherits the others from the template, and can be reduced again to what its author wrote', () => {
+  test('keeps its own fields and inherits the others, and removing the inherited fields gives back the original spec', () => {
     expect(made).toMatchObject({ task: 'a', deadline: '5m', ttlAfterFinished: '1h' });
     expect(made.template?.resolved).toMatchObject({ generation: 7, fields: ['args', 'task', 'ttlAfterFinished'] });
     expect(withoutTemplateCopy(made)).toEqual({ deadline: '5m', template: { name: 't', parameters: { v: 1 } } });

@@ -75,10 +75,13 @@ describe('a task is routed', () => {
       wish: { queue: 'b' },
       want: 'b',
     },
-  ])('$why', ({ queues, wish, want }) => {
-    const found = resolveQueue(buildRouteTable(queues), { task: 'x', ...wish });
-    expect(found.ok ? found.value.name : found.error.reason).toBe(want);
-  });
+  ])(
+    'by its explicit queue, else by the most specific route, else by default, if any queue fits: it goes $why',
+    ({ queues, wish, want }) => {
+      const found = resolveQueue(buildRouteTable(queues), { task: 'x', ...wish });
+      expect(found.ok ? found.value.name : found.error.reason).toBe(want);
+    },
+  );
 
   test('nowhere if two queues match equally, with a message that names the task and both queues', () => {
     const found = resolveQueue(buildRouteTable([aQueue('a', 'x'), aQueue('b', 'x')]), { task: 'x' });
@@ -137,7 +140,7 @@ describe('the routes of two queues', () => {
     { why: 'do not conflict over a glob and a name', routes: ['x*'], others: ['xy'], want: false },
     { why: 'do not conflict over globs of which one is more specific', routes: ['x*'], others: ['xy*'], want: false },
     { why: 'do not conflict over globs without a common task', routes: ['x?'], others: ['x??'], want: false },
-  ])('$why', ({ routes, others, want }) => {
+  ])('conflict only if they match some task equally well: they $why', ({ routes, others, want }) => {
     const conflict = findRouteConflict(aQueue('a', ...routes), [aQueue('a', ...routes), aQueue('b', ...others)]);
     expect(conflict !== undefined).toBe(want);
   });

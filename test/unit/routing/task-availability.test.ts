@@ -35,6 +35,6 @@ test.each([
   { why: 'no pool serves the queue', crews: [], forMs: long, want: 'Nowhere' },
   { why: 'no record of which worker refused', crews: [crew('a', '1')], forMs: long, want: 'Elsewhere' },
 ])(
-  'when some workers do not have a task registered, the operator decides whether any other worker can run it: $why',
+  'when a worker does not have a task registered, the operator assumes that others can run it only if they may have different code: $why',
   ({ crews, forMs, want }) => expect(taskAvailabilityOf(crews, forMs)).toBe(want),
 );

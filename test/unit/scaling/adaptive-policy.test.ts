@@ -192,7 +192,7 @@ describe('the adaptive autoscaling policy of a worker pool', () => {
     expect([verdicts[1_390]?.reason, peak(1_450)]).toEqual(['RecurringBursts', 0]);
   });
 
-  test('keeps a pod through long pauses as soon as `maxIdle` is raised', () => {
+  test('keeps a pod through long gaps between tasks as soon as `maxIdle` is raised', () => {
     const edit = { at: 10_000, spec: { maxIdleMs: 3_600_000 } };
     expect(live(tasks(8, 0, 5, 2_400), { seconds: 17_000, edit }).pool.waitsMs.slice(-2)).toEqual([0, 0]);
   });
@@ -279,18 +279,18 @@ describe('the adaptive autoscaling policy of a worker pool', () => {
     expect([sizes[2_699], peak(2_700)]).toEqual([0, 0]);
   });
 
-  test("keeps no more capacity than the limits on the pool's queues let tasks use", () => {
+  test("keeps no more capacity than tasks can use under the limits of the pool's queues", () => {
     expect(live(steady(1_500, 0.15), { seconds: 1_500 }).peak(1_000)).toBeGreaterThan(2);
     const { verdicts } = live(steady(1_500, 0.15), { seconds: 1_500, facts: () => ({ usableSlots: 2 }) });
     expect(verdicts.filter(({ reason, replicas }) => reason === 'ExpectedLoad' && replicas > 2)).toEqual([]);
   });
 
-  test("provides capacity for every task that a queue's limit lets start, because the backlog behind the limit is not visible", () => {
+  test('scales up for all tasks that a throttled queue allows to start, even if they are short', () => {
     const facts = (second: number) => ({ throttled: second >= 130 ? 8 : 0 });
     expect(live([...first, ...tasks(8, 130, 1)], { seconds: 131, facts }).sizes.at(-1)).toBe(8);
   });
 
-  test('adds a pod to make up for a pod whose capacity is blocked by a task that has to run alone', () => {
+  test('adds a pod to make up for a pod that runs only a single task, because that task may have killed a worker', () => {
     const facts = (second: number) => ({ closedSlots: second >= 130 ? 1 : 0 });
     expect(live([...first, ...tasks(3, 130, 1)], { seconds: 131, facts }).sizes.at(-1)).toBe(2);
   });
@@ -335,7 +335,7 @@ test('adaptive autoscaling takes the task duration from the latest worker report
   expect([taskMsAfter(1, 10_000), taskMsAfter(1, 14_000), taskMsAfter(1, 14_000)]).toEqual([10_000, 14_000, 14_000]);
 });
 
-test('adaptive autoscaling restores the state that version 0.7.0 saved, which lacks the longest pause between tasks', () => {
+test('adaptive autoscaling can restore state saved by version 0.7.0, which does not record the longest gap between tasks', () => {
   const { measurements = '' } = live(first, { seconds: 200 }).statuses.at(-1) ?? {};
   const { budget } = decodeCheckpoint(measurements.replace(/,"pauseMs":\d+/, '')) ?? {};
   expect(budget).toEqual({ ...decodeCheckpoint(measurements)?.budget, pauseMs: 1_800_000 });

@@ -72,7 +72,7 @@ describe("the number of a pool's pods under the default autoscaling policy", () 
       seen: { demand: demand(0), replicas: 4 },
       want: { replicas: 4, reason: 'ScaleDownDelay', recheckAtMs: now + 60_000 },
     },
-  ])('$why', ({ seen, want }) => {
+  ])("follows the number of waiting and running tasks, up to the pool's maximum: it $why", ({ seen, want }) => {
     expect(decideReplicas(spec, seen, undefined, now)).toMatchObject(want);
   });
 
@@ -98,7 +98,7 @@ describe("the number of a pool's pods under the default autoscaling policy", () 
       untilMs: now - 60_000,
       want: { replicas: 0, reason: 'NoDemand' },
     },
-  ])('$why', ({ untilMs, want }) => {
+  ])('falls only after the pool has been idle for the whole scale-down delay: it $why', ({ untilMs, want }) => {
     expect(decideReplicas(spec, { demand: demand(0), replicas: 4 }, wantedUntil(4, untilMs), now)).toMatchObject(want);
   });
 
@@ -114,7 +114,7 @@ describe("the number of a pool's pods under the default autoscaling policy", () 
       want: { replicas: 0, reason: 'NoDemand' },
     },
     { why: 'goes down at once where somebody else lowered it', asked: 6, want: { replicas: 0 } },
-  ])('$why', ({ asked, want }) => {
+  ])('restarts its scale-down delay only when somebody else adds replicas: it $why', ({ asked, want }) => {
     const seen = { demand: demand(0), replicas: 4, asked };
     const verdict = decideReplicas(spec, seen, [{ wanted: 0, untilMs: now - 1 }], now);
     expect(verdict).toMatchObject(want);
@@ -128,7 +128,7 @@ describe("the number of a pool's pods under the default autoscaling policy", () 
     expect(later.replicas).toBe(0);
   });
 
-  test('stays for a second after the work has ended, even if the spec asks for no delay', () => {
+  test('stays unchanged for a second after the work has ended, even if the spec sets the scale-down delay to zero', () => {
     const hasty = { ...spec, scaleDownDelayMs: 0 };
     const idle = { demand: demand(0), replicas: 4 };
     expect(decideReplicas(hasty, idle, wantedUntil(4, now - 999), now)).toMatchObject({
@@ -168,7 +168,7 @@ describe("the number of a pool's pods under the default autoscaling policy", () 
     }
   });
 
-  test("always covers the work within the pool's minimum and maximum, and needs only a short history of decisions", () => {
+  test("is always enough for the waiting tasks, up to the pool's maximum, for any random sequence of queue depths", () => {
     const steps = fc.array(fc.record({ afterMs: fc.nat(90_000), waiting: fc.option(fc.nat(150)) }), { maxLength: 60 });
     fc.assert(
       fc.property(steps, (moves) => {

@@ -50,9 +50,12 @@ describe("in the forecast of a run's upcoming work, which lets pools start pods 
     ['goes by slower runs once the usual time is over', [usual, slow], { load: [runs()] }, 40, ['1 at 260 History']],
     ['is late when no run took so long', [usual], { load: [runs()] }, 40, ['1 at 100 History late']],
     ['is no longer expected once it is due', [usual], { load: [ended(1)], prepare: [ended(2)] }, 3, []],
-  ])('%s', (...[, past, became, now, work]) => {
-    expect(expected(spec, became, now, { past })).toEqual(work);
-  });
+  ])(
+    'gets its expected start time from the step durations of earlier runs: it %s',
+    (...[, past, became, now, work]) => {
+      expect(expected(spec, became, now, { past })).toEqual(work);
+    },
+  );
 
   test.each([{}, { retry: {} }])(
     'is not expected after a `wait` step, however long earlier runs took (%o)',
@@ -90,7 +93,7 @@ describe("in the forecast of a run's upcoming work, which lets pools start pods 
     expect(expected(cached, { load: [runs()] }, 5, { past: [usual], ...more })).toHaveLength(Number(isExpected));
   });
 
-  test('with `cache` is expected once the cached step before it misses the cache, unless earlier runs still had a hit after such a miss', () => {
+  test('with `cache` is expected to run after a cache miss of the step before it, unless earlier runs had a cache hit in that situation', () => {
     const cached = { chain: [load, { ...prepare, cache }, { ...train, cache }] };
     const became = { load: [ended(30)], prepare: [runs()] };
     expect(expected(cached, became, 31, { past: [usual] })).toEqual(['1 at 90 History']);
@@ -176,10 +179,13 @@ describe("when a run's upcoming tasks are forecast from the step times of one ea
       {},
       ['2 at 30 History'],
     ],
-  ])('%s', (_what, spec, became, work) => {
-    const past = [timesOf(spec, JSON.stringify(spec).includes('"map"') ? { load: all.load } : all)];
-    expect(expected(spec, { load: [runs()], ...became }, 5, { past })).toEqual(work);
-  });
+  ])(
+    'the forecast has only the tasks that are sure to run, each at its expected time: %s',
+    (_what, spec, became, work) => {
+      const past = [timesOf(spec, JSON.stringify(spec).includes('"map"') ? { load: all.load } : all)];
+      expect(expected(spec, { load: [runs()], ...became }, 5, { past })).toEqual(work);
+    },
+  );
 
   test('a step that follows a group of a thousand tasks is expected', () => {
     const spec = { chain: [{ group: Array.from({ length: 1_000 }, () => load) }, prepare, train] };

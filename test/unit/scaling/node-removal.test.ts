@@ -33,7 +33,7 @@ test.each([
   },
 );
 
-test('the time since when a worker pod is busy or idle is reset only when the pod is seen in the other state', () => {
+test("the timestamp of a worker pod's busy or idle state changes only when the pod switches between busy and idle", () => {
   const busy = continuedPeriod(undefined, true, 5);
   expect(continuedPeriod(busy, true, 9)).toEqual({ isBusy: true, sinceMs: 5 });
   expect(continuedPeriod(busy, false, 9)).toEqual({ isBusy: false, sinceMs: 9 });

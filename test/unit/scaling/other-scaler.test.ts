@@ -34,6 +34,9 @@ test.for<[string, Parameters<typeof sizeAfter>, number]>([
   ['keeps one pod for its work', [thrice(script(2, 0)), 2], 1],
   ['undoes a kubectl scale while it yields', [[hpa(4, 2), script(2, 9)], 4], 2],
   ['does not yield while it is paused', [[hpa(0, 1)], 1, { isPaused: true }], 0],
-])("when something other than the operator scales a worker pool's Deployment, the pool %s", ([, inputs, replicas]) => {
-  expect(sizeAfter(...inputs)).toBe(replicas);
-});
+])(
+  "a pool reverts one-off outside changes to its Deployment's replicas, but yields to another autoscaler: it %s",
+  ([, inputs, replicas]) => {
+    expect(sizeAfter(...inputs)).toBe(replicas);
+  },
+);

@@ -35,7 +35,7 @@ test("the autoscaler discards what it saw in a pool's first reconcile if that fa
   expect(decide(decide({}, [0, 0], 0).memory, [5, 0], 100).replicas).toBe(5);
 });
 
-test('pausing a pool does not cut its scale-down delay short if the pause was lifted before it was applied', () => {
+test('a pool that is paused and resumed before the operator applies the pause still keeps its pod for the scale-down delay', () => {
   expect(decide(decide(idle, [1, 0], 1_000, { isPaused: true }).memory, [1, 0], 2_000).replicas).toBe(1);
 });
 
@@ -78,9 +78,12 @@ test.for<[string, number, Partial<SizeFacts>, object]>([
     { isPaused: true, workers: [{ ...cordoned, held: 1 }] },
     { replicas: 1, waitsFor: 'BusyPods', recheckAtMs: 65_000 },
   ],
-])('the autoscaler sizes a pool by more than its number of tasks: %s', ([, tasks, facts, expected]) => {
-  expect(decide(idle, [1, tasks], 60_000, facts)).toMatchObject(expected);
-});
+])(
+  "a pool's state can override the replica count that its number of tasks calls for: %s",
+  ([, tasks, facts, expected]) => {
+    expect(decide(idle, [1, tasks], 60_000, facts)).toMatchObject(expected);
+  },
+);
 
 test('a pod that was just told to take tasks again is not removed because stale data still shows it as cordoned', () => {
   const { memory, toUncordon } = decide(idle, [1, 1], 1_000, { workers: [cordoned] });

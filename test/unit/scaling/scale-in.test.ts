@@ -93,7 +93,7 @@ describe('when a worker pool scales in, its surplus pods', () => {
       target: { replicas: 2, wanted: 1 },
       want: { replicas: 1, costs: { b: -1 } },
     },
-  ])('$why', expectPlan);
+  ])('stop taking tasks (are cordoned) and are removed only when idle: they $why', expectPlan);
 
   test.each<Case>([
     {
@@ -114,7 +114,7 @@ describe('when a worker pool scales in, its surplus pods', () => {
       target: { replicas: 2, wanted: 3 },
       want: { cordoned: [], replicas: 3, costs: { a: 0, b: 0 } },
     },
-  ])('whose removal was requested $why', expectPlan);
+  ])('that are already chosen for removal take no tasks unless they are needed again: they $why', expectPlan);
 
   test.each<Case>([
     {
@@ -135,7 +135,7 @@ describe('when a worker pool scales in, its surplus pods', () => {
       target: { replicas: 4, wanted: 1, maxReplicas: 2 },
       want: { replicas: 2, waitsFor: 'BusyPods' },
     },
-  ])('above `maxReplicas` $why', expectPlan);
+  ])('above `maxReplicas` are removed even if busy, once they have stopped taking tasks: they $why', expectPlan);
 
   test.each<Case>([
     {
@@ -162,5 +162,5 @@ describe('when a worker pool scales in, its surplus pods', () => {
       target: { replicas: 3, wanted: 1 },
       want: { replicas: 3 },
     },
-  ])('during a rollout $why', expectPlan);
+  ])('are removed during a rollout only if Kubernetes cannot pick a busy pod instead: they $why', expectPlan);
 });

@@ -95,7 +95,7 @@ describe('the runs that a CronWorkflow has missed', () => {
       ['06:30'],
       { Missed: 21_599 },
     ],
-  ])('%s', (_, spec, clock, ...wanted) => {
+  ])('are started late or counted as skipped, as its `missed` policy says: they %s', (_, spec, clock, ...wanted) => {
     const played = new Played(spec).at(clock);
     expect([played.started, played.skips]).toEqual(wanted);
   });
@@ -193,7 +193,7 @@ describe('after a CronWorkflow is edited', () => {
     ['still starts after an edit of another field', { history: { failed: 9 } }, ['01:00'], {}],
     ['still starts after an edit that keeps its time', { cron: ['@hourly', '45 0 * * *'] }, ['01:00'], {}],
     ['is counted as skipped after an edit that removes its time', { cron: ['1 * * * *'] }, [], { Edited: 1 }],
-  ])('a due run %s', (_, spec, started, skips) => {
+  ])('a run that is due starts only if the schedule still includes its time: it %s', (_, spec, started, skips) => {
     const played = new Played({}).at('00:30').edit(spec).at('01:05');
     expect([played.started, played.skips]).toEqual([started, skips]);
   });
@@ -260,7 +260,7 @@ describe('the backfill of a CronWorkflow', () => {
 describe('among the Workflows that a CronWorkflow has created', () => {
   const names = (workflows: readonly CachedWorkflow[]) => workflows.map(({ metadata }) => metadata.name.slice(0, -7));
 
-  test('only the latest of each outcome are kept', () => {
+  test('only the most recent successful and failed ones are kept, as many as `history` says', () => {
     const played = new Played({ history: { succeeded: 1, failed: 2 } });
     for (const [at, state] of ['Failed', 'Succeeded', 'Cancelled', 'Succeeded', 'Failed'].entries())
       played.at(`0${at + 1}:00`).end(state);

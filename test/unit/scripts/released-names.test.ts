@@ -17,7 +17,7 @@ describe('the generated list of public names (such as CRD fields) that releases 
     expect(missingReleasedNames(flags('--kept'), page.replace('\n--old', ''))).toEqual([]);
   });
 
-  test('reports removed names even if no name of their kind is left', () => {
+  test('reports removed names even if their whole category, such as command-line flags, is gone from the code', () => {
     expect(missingReleasedNames(new Map(), page)).toEqual(['--kept (Flags)', '--old (Flags)']);
   });
 

@@ -34,7 +34,7 @@ async function gives<Output>(canvas: Canvas<[], Output>, expected: NoInfer<Outpu
 
 const outputOf = <Output>(_canvas: Canvas<[], Output>): Output => undefined as Output;
 
-test('in the TypeScript SDK, a batched `map` is typed by single items, and `maxFailures` adds null to the type of its results', async () => {
+test('in the TypeScript SDK, a `map` with `batch` has the result type of single items, and `maxFailures` makes each result nullable', async () => {
   await gives(chain(split.s('a bc d'), map(sizes.s(), { batch: 2, maxParallel: 1 }), sum.s()), 4);
   const bounded = map(sizes.s(), ['a'], { batch: 2, maxFailures: '50%' });
   expectTypeOf(outputOf(chain(add.s(1, 1), bounded))).toEqualTypeOf<(number | null)[]>();

@@ -52,7 +52,7 @@ describe('`dependsOn` in the TypeScript SDK', () => {
     for (const each of [graph, graph.toYaml()]) expect(await resultOf(each)).toEqual([[[ofB, ofA]], ofA, ofB, [ofA]]);
   });
 
-  test('can refer to a large named group, and a named canvas also runs on its own', async () => {
+  test('can refer to a named group of 30 tasks and receive its results', async () => {
     const wide = group(Array.from({ length: 30 }, (_, at) => list.si(at))).named('wide');
     expect(await resultOf(group(wide, list.s().dependsOn(wide)))).toHaveProperty('1.0.29', [29]);
     expect(await resultOf(a)).toEqual(['a']);
@@ -110,7 +110,7 @@ describe("a canvas's `toYaml()`", () => {
     expect(await resultOf(map(list.si('own'), [1]).toYaml())).toEqual([['own']]);
   });
 
-  test('names the values that YAML cannot express', () => {
+  test('starts with a comment that warns of arguments that YAML cannot express, such as NaN', () => {
     expect(list.s(Number.NaN).toYaml()).toMatch(/^# the arguments of list contain NaN/);
   });
 });

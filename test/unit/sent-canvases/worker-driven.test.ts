@@ -85,7 +85,7 @@ test.each<{ is: string; canvas: object; driver?: string; kwargs?: object; route?
   { is: 'an eta in years', canvas: withOptions('a', { eta: '2099-01-01T00:00:00+00:00' }) },
   { is: 'long arguments', canvas: sig('a', ['x'.repeat(17_000)]) },
 ])(
-  "the operator decides correctly whether workers send a canvas's next steps themselves or the operator does: $is",
+  "workers send a canvas's next steps themselves only if the canvas is simple, and otherwise the operator sends them: $is",
   ({ canvas, driver = 'Engine', ...options }) => {
     expect(driverOf(canvas, options)?.driver).toBe(driver);
   },
@@ -97,7 +97,7 @@ test.each([
   { pools: ['shop', 'TypeScript'], hasApp: false },
   { pools: ['TypeScript'], hasApp: false },
 ])(
-  'a queue is known to have a single Celery app only if all its pools run that app (pools $pools: $hasApp)',
+  "the operator records a Celery app for a queue only if all the queue's pools run that same app (pools $pools: $hasApp)",
   ({ pools, hasApp }) => {
     const poolOf = (app: string) => ({
       metadata: { generation: 1 },
@@ -145,7 +145,7 @@ test.each<{ outcome: EndOutcome; verdict: ClaimVerdict; claim: StepOutcome; send
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Granted', claim: 'Stopped', sends: 0, stores: 1 },
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Unrecorded', claim: 'Stopped', sends: 0, stores: 3 },
 ])(
-  "a worker sends a chain's next step and stores results according to the step's outcome ($outcome.kind) and Redis's reply ($verdict)",
+  "a worker sends a chain's next step only after a success that nobody else has handled (outcome $outcome.kind, Redis replies $verdict)",
   ({ outcome, verdict, ...expected }) => {
     const { claim, publish, stored } = end(received(start(chain([a, b])).drafts[0]), outcome, verdict);
     expect({ claim, sends: publish.length, stores: stored.length }).toEqual(expected);
@@ -164,7 +164,7 @@ function recordOf(canvas: object, claims: Record<number, StepOutcome>, kwargs = 
   return { record, plan };
 }
 
-describe('when the operator takes over a canvas that workers were driving, it rebuilds the state of each step', () => {
+describe('when the operator takes over a canvas whose next steps were so far sent by workers', () => {
   const at = { member: 0, attempt: 0 };
   const success = (step: number): Observation => ({ ...at, step, seen: 'Succeeded', result: '1' as JsonText });
   const failure = (step: number): Observation => ({
@@ -240,13 +240,16 @@ describe('when the operator takes over a canvas that workers were driving, it re
       seen: [failure(2)],
       states: 'Failed Succeeded Succeeded Waiting Waiting',
     },
-  ])('$is', ({ canvas, claims, seen = [], nowMs = 20, states }) => {
-    const { record, plan } = recordOf(canvas, claims, asCelery);
-    const { slots } = stateFromRecord({ record, plan, seen, nowMs }).stored;
-    expect(plan.steps.flatMap(({ kind, index }) => (kind === 'Task' ? slotStateAt(slots, index) : [])).join(' ')).toBe(
-      states,
-    );
-  });
+  ])(
+    'it rebuilds the state of each step from what the workers recorded in Redis: $is',
+    ({ canvas, claims, seen = [], nowMs = 20, states }) => {
+      const { record, plan } = recordOf(canvas, claims, asCelery);
+      const { slots } = stateFromRecord({ record, plan, seen, nowMs }).stored;
+      expect(
+        plan.steps.flatMap(({ kind, index }) => (kind === 'Task' ? slotStateAt(slots, index) : [])).join(' '),
+      ).toBe(states);
+    },
+  );
 });
 
 test.each<{ claims: Record<number, StepOutcome>; revoked?: string; verdict: string }>([
@@ -256,14 +259,14 @@ test.each<{ claims: Record<number, StepOutcome>; revoked?: string; verdict: stri
   { claims: {}, revoked: 'given', verdict: 'Ending' },
   { claims: { 1: 'Stopped' }, verdict: 'Continuing' },
 ])(
-  "the operator's periodic check of a canvas that workers drive chooses its action from the ended steps and revoked ids: $verdict",
+  'the operator finishes, cancels, takes over or inspects a canvas that workers drive, depending on its ended and revoked tasks: $verdict',
   ({ claims, revoked, verdict }) => {
     const { record } = recordOf(chain([a, withOptions('b', { task_id: 'given' })]), claims);
     expect(auditRecord(record, { isRevoked: (id) => id === revoked, hasQueue: () => true })).toBe(verdict);
   },
 );
 
-test('the periodic check does not finish a run whose last step succeeded if the operator has taken the run over, unless it was cancelled', () => {
+test('a canvas that the operator took over from workers is not closed merely because a worker recorded its last success, unless it was cancelled', () => {
   const { record } = recordOf(a, { 0: 'Succeeded' });
   const judge = (more: Partial<RunRecord>) =>
     auditRecord({ ...record, ...more }, { isRevoked: () => false, hasQueue: () => true });

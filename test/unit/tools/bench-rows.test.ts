@@ -71,7 +71,7 @@ describe('a benchmark scenario', () => {
       { ours: () => new Promise(() => undefined) },
       ['it did not finish within 0.01 s (--deadline)'],
     ],
-  ])('%s', async (_name, change, expected) => {
+  ])('fails only if it cannot produce valid measurements: it %s', async (_name, change, expected) => {
     const quiet = vi.spyOn(console, 'error').mockReturnValue();
     onTestFinished(() => quiet.mockRestore());
     // These sides wait for no timer, so only the one that hangs can reach the deadline.

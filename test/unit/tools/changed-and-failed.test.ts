@@ -33,7 +33,7 @@ describe('when only the tests affected by a change are run, a changed file selec
     ['if its users cannot be determined', '', 'charts/x/values.yaml', true],
     ['if it sets up all tests', '', 'test/support/setup.ts', true],
     ["if it lists the project's packages", '', 'package-lock.json', true],
-  ])('%s', (_why, source, changed, isReached) => {
+  ])('only if the test may depend on that file (a test %s)', (_why, source, changed, isReached) => {
     const texts: Record<string, string> = {
       'test/integration/it.test.ts': source,
       'worker-image/b.ts': "export { a as b } from '#core/a.ts';",

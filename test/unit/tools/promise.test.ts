@@ -69,7 +69,7 @@ describe("the demo's check that the example workflows gave their expected result
       seen: seeing('steered', { state: 'Succeeded', round: 0, result: { ordered: 26 } }),
       kept: [],
     },
-  ])('$why', ({ seen, kept }) => {
+  ])('passes only for the expected outcome of each example: it $why', ({ seen, kept }) => {
     const verdicts = checkExpectations(exampleExpectations(['gpu']), seen);
     expect(verdicts.filter((verdict) => verdict.kept).map(({ says }) => says)).toEqual(kept);
   });

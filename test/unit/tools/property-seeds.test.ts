@@ -9,9 +9,12 @@ test.each([
   { wanted: undefined, seed: 1 },
   { wanted: '', seed: 1 },
   { wanted: '-1873', seed: -1873 },
-])('with $wanted in the seed variable, property tests use the seed $seed', ({ wanted, seed }) => {
-  expect(propertySeed(wanted)).toBe(seed);
-});
+])(
+  'property tests take their seed from an environment variable, and default to 1 ($wanted gives $seed)',
+  ({ wanted, seed }) => {
+    expect(propertySeed(wanted)).toBe(seed);
+  },
+);
 
 test('a seed for property tests that is not a number is rejected with advice', () => {
   expect(() => propertySeed('new')).toThrow('ARPEGGIO_PROPERTY_SEED is new; give a whole number');

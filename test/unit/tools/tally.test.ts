@@ -25,10 +25,13 @@ describe("the test runner's count of a suite's results", () => {
     { why: 'never calls a failing run clean', report: report(['passed']), code: 1, want: [1, 1, 0] },
     { why: 'counts a run without report as failed', report: undefined, code: 0, want: [0, 1, 0] },
     { why: 'does not hide what was skipped', report: report(['pending', 'todo']), code: 0, want: [0, 0, 2] },
-  ])('$why', ({ report: seen, code, want }) => {
-    const { passed, failed, skipped } = tallyOf(seen, code, []);
-    expect([passed, failed, skipped]).toEqual(want);
-  });
+  ])(
+    "gives the numbers of passed, failed and skipped tests from Vitest's report: it $why",
+    ({ report: seen, code, want }) => {
+      const { passed, failed, skipped } = tallyOf(seen, code, []);
+      expect([passed, failed, skipped]).toEqual(want);
+    },
+  );
 
   test('names the failed tests', () => {
     const passed = { ...failedHook, status: 'passed' };

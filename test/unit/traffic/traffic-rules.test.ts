@@ -20,7 +20,7 @@ test.each([
   },
 );
 
-test("the number of tasks that may start soon includes those that the queue's rate limit will allow by then", () => {
+test("the number of a queue's tasks that may start in the next ten seconds includes those that its rate limit will allow by then", () => {
   const rules = { everyMs: 12_000 };
   expect(startsWithin(rules, { inFlight: 0, nextAtMs: 1_009_000 }, 1_000_000, 10_000)).toBe(1);
   expect(startsWithin(rules, { inFlight: 0, nextAtMs: 1_011_000 }, 1_000_000, 10_000)).toBe(0);

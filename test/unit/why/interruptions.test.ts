@@ -15,7 +15,7 @@ test.for([
   },
 );
 
-test("the count of interrupted tasks accumulates in a run's cost stored by version 0.5.0, both in Redis and in the status", () => {
+test("a run's count of interrupted tasks adds up correctly, even if its usage record was stored by version 0.5.0 without that count", () => {
   const charges = new Map([[2, { ...emptyCharge('', 2, 'train'), interrupted: 1 }]]);
   const first = withCharges(unpackRunCost('[9,0,0,0,1,"load",9,0,0,0]'), charges);
   const second = withCharges(unpackRunCost(packRunCost(first)), charges);

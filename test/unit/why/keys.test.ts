@@ -47,11 +47,11 @@ describe('the cause that `kubectl arpeggio why` gives for waiting tasks in a que
     ['no task waits for its key', waits(50), roomy, 'Backlog'],
     ['the limit of the queue is the tighter', waits(4, { ...mutex, maxInFlight: 3 }), roomy, 'Backlog'],
     ['the queue is paused', waits(0, { ...mutex, paused: true }), roomy, 'QueuePaused'],
-  ])('is correct if %s', (_, seen, serving, cause) => {
+  ])('is the per-key limit only if that limit is what holds the tasks back (case: %s)', (_, seen, serving, cause) => {
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
   });
 
-  test('is outdated workers of version 0.4.0 only if the queue uses options that were added later', () => {
+  test('is that workers of version 0.4.0 are too old only if the queue uses options that were added later', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const pools = [pool('big', { ...pods(0, 2), conditions, keyRulesVersion: 1 })];
     const [plain, strict] = [waits(0), waits(0, { perKey: { ...mutex.perKey, strictOrder: true } })];
@@ -124,12 +124,15 @@ describe('when `kubectl arpeggio why` explains a task that waits in a per-key qu
       'EqualCall',
       'for the result of task y, into which it was merged as a duplicate',
     ],
-  ])("the task's own reason is given, not the lack of pods, for %o", (facts, cause, words) => {
-    const sentence = `index x waits in TaskQueue gpu ${words}`;
-    expect(whyWaitingTask(parkedTask(facts), around, 'ml')).toMatchObject({ cause, sentence });
-  });
+  ])(
+    'the per-key rule that holds the task back is given as the cause, not the lack of pods: %o',
+    (facts, cause, words) => {
+      const sentence = `index x waits in TaskQueue gpu ${words}`;
+      expect(whyWaitingTask(parkedTask(facts), around, 'ml')).toMatchObject({ cause, sentence });
+    },
+  );
 
-  test("a task that only waits for its key's turn is blamed on the pool, and an unreadable key comes with advice", () => {
+  test('the small pool is given as the cause if no per-key limit holds the task back', () => {
     const why = whyWaitingTask(parkedTask({ key: '?', ahead: 3 }), around, 'ml');
     expect([why.cause, why.sentence]).toEqual([
       'PoolTooSmall',
@@ -144,7 +147,7 @@ describe('when `kubectl arpeggio why` explains a task that waits in a per-key qu
     ['queue/gpu', true],
     ['task/other', false],
   ])(
-    'a subtask blocked by its running parent is reported as a possible deadlock only for related objects (%s: %s)',
+    'a possible deadlock between a subtask and its parent is shown only when asking about either task or their queue (%s: %s)',
     async (word, isNamed) => {
       const metadata = { namespace: 'ml' };
       const running = (taskId: string) => ({ metadata, task: 'index', taskId, queue: 'gpu', state: 'Running' });

@@ -56,19 +56,19 @@ test.each([
   },
 );
 
-test('a TaskQueue with `leaving: true` ignores its `canvases` and `perKey` settings, but keeps `maxInFlight`', () => {
+test('a TaskQueue that is going back to plain Celery (`leaving: true`) ignores its `canvases` and `perKey` settings, but keeps `maxInFlight`', () => {
   expect(trafficRulesOf({ leaving: true, canvases: {} })).toBeUndefined();
   expect(trafficRulesOf({ leaving: true, perKey: { key: 'task' }, maxInFlight: 2 })).toEqual({ maxInFlight: 2 });
 });
 
-test('`kubectl arpeggio doctor` warns once for each namespace about TaskQueues that were left with `leaving: true`', () => {
+test('`kubectl arpeggio doctor` warns once for each namespace about TaskQueues that are still set to go back to plain Celery (`leaving: true`)', () => {
   const queues = ['a', 'b'].map((name) => queue(name, { waiting: 0 }, { leaving: true }));
   expect(findTroubles({ queues })).toMatchObject([
     { level: 'Warning', why: { command: 'kubectl arpeggio leave --undo -n ml' }, sufferers: [{ name: 'b' }] },
   ]);
 });
 
-test('the advice for a TaskQueue with `leaving: true` does not suggest `etaWaitsIn`, which would have no effect', () => {
+test('when tasks with an eta use up `maxInFlight` of a queue that is going back to plain Celery, the advice is to raise that limit', () => {
   const cause = etaPermitsCause(queue('q', {}, { leaving: true, maxInFlight: 2 }));
   expect(cause?.sentence).toContain('with leaving: true');
   expect(cause?.command).toContain('{"spec":{"maxInFlight":4}}');

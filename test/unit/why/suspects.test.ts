@@ -33,6 +33,6 @@ test('while another pod starts, `kubectl arpeggio why` still says that a task su
   expect(explain(2, 1).ofQueue.sentence).toMatch(/1 pod of WorkerPool work is starting; .* runs alone/);
 });
 
-test("even when no task waits, `kubectl arpeggio why` shows how much of a pool's capacity is blocked by a task that must run alone", () => {
+test('even when no task waits, `kubectl arpeggio why` shows how much capacity is blocked by a task that runs alone because it may have killed a worker', () => {
   expect(explain(1, 1, 0).ofPool.sentence).toContain('1 of 8 slots busy, and 7 closed');
 });

@@ -197,7 +197,7 @@ describe('the explanation that `kubectl arpeggio why` gives for a TaskQueue', ()
   });
 });
 
-test('`kubectl arpeggio why` explains a Workflow that is about to run again by its retry, not by its earlier failure', () => {
+test('for a failed Workflow whose retry was requested, `kubectl arpeggio why` says that it will restart, instead of reporting the earlier failure', () => {
   const again = workflow('Failed', 'it failed', { state: 'Failed', retried: 0 }, { retryFailed: 1 });
   expect(whyWorkflow(again).sentence).toBe(
     'spec.retryFailed was increased; the run restarts as soon as the operator has enough free memory',

@@ -57,7 +57,7 @@ describe('messages that wait in a worker for their eta', () => {
     expect(hold('late3', 900)).toEqual([]);
   });
 
-  test("count against the worker's limit by their size, but a single message is always kept", () => {
+  test('are also limited by their total size, but a single oversized message is kept', () => {
     const { hold, delayed } = held({ maxMessages: 9, maxTextLength: 10 });
     expect(hold('huge', 300, 'x'.repeat(50))).toEqual([]);
     expect(hold('small', 100, 'xx')).toEqual(['huge']);

@@ -27,7 +27,7 @@ test.each<[HealthVerdict, string[]]>([
   ['Wait', ['score', 'mail']],
   ['Restart', ['score', 'mail']],
 ])(
-  'a worker that keeps failing tasks skips only the tasks that its health check excludes (decision %s, skipped %j)',
+  'a worker that keeps failing tasks stops taking one kind of task, all tasks or none, as its health check decides (%s: skips %j)',
   async (verdict, skipped) => {
     const { ejection } = ejectionWith(verdict);
     await ejection.start();

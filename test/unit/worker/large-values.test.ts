@@ -117,16 +117,19 @@ describe('a large task result that a worker has to write to an object store', ()
     { why: 'waits for a store that is unavailable', times: 8, isRefusal: false, want: 'Succeeded' },
     { why: 'fails its task when the store stays unavailable', times: 99, isRefusal: false, want: 'Failed' },
     { why: 'fails its task soon when the store refuses it', times: 3, isRefusal: true, want: 'Failed' },
-  ])('$why', async ({ times, isRefusal, want }) => {
-    const { given, pausesMs } = worker(failing(times, isRefusal));
-    const outcome = await given.store(messageOf('run'), { kind: 'Succeeded', resultText: large });
-    expect(outcome.kind).toBe(want);
-    if (outcome.kind === 'Failed') expect(outcome.exception.type).toBe('ValueNotStored');
-    const waitedMs = pausesMs.reduce((sum, each) => sum + each, 0);
-    expect(waitedMs).toBeLessThan(isRefusal ? 5_000 : 5.5 * 60_000);
-  });
+  ])(
+    'is retried for about five minutes if the store is down, but only briefly if it refuses: the write $why',
+    async ({ times, isRefusal, want }) => {
+      const { given, pausesMs } = worker(failing(times, isRefusal));
+      const outcome = await given.store(messageOf('run'), { kind: 'Succeeded', resultText: large });
+      expect(outcome.kind).toBe(want);
+      if (outcome.kind === 'Failed') expect(outcome.exception.type).toBe('ValueNotStored');
+      const waitedMs = pausesMs.reduce((sum, each) => sum + each, 0);
+      expect(waitedMs).toBeLessThan(isRefusal ? 5_000 : 5.5 * 60_000);
+    },
+  );
 
-  test('fails its task before the time limit does if the store is unavailable, so that the error names the store', async () => {
+  test("fails its task with a storage error before the task's time limit expires if the store stays unavailable", async () => {
     const { given, pausesMs } = worker(failing(99, false));
     const limited = { ...messageOf('run'), timelimit: [30, null] } as const;
     const outcome = await given.store(limited, { kind: 'Succeeded', resultText: large }, 20_000);

@@ -71,9 +71,12 @@ describe('the log of a worker', () => {
   test.each([
     { kind: 'Ignored', text: 'a task raised Ignore, so no result is stored' },
     { kind: 'Requeued', text: 'a task raised Reject or got no thread, so its message was requeued' },
-  ] as const)('reports a task that was $kind, which is recorded nowhere else', ({ kind, text }) => {
-    expect(told({ kind })).toEqual([{ level: 'info', task: 'load', taskId: 'i', key: 'uid/3/0', text }]);
-  });
+  ] as const)(
+    'has a line for a task that raised Ignore or Reject, because no result records that (outcome $kind)',
+    ({ kind, text }) => {
+      expect(told({ kind })).toEqual([{ level: 'info', task: 'load', taskId: 'i', key: 'uid/3/0', text }]);
+    },
+  );
 
   test('does not mistake a line of an error message for a stack frame', () => {
     const traceback = 'ValueError: not\n    at secret\n    at parse (file:///app/tasks/rows.ts:7:1)';

@@ -101,7 +101,7 @@ describe('when `unique` merges equal calls, the one call that runs', () => {
     expect(warn).toHaveBeenCalledOnce();
   });
 
-  test('reports its outcome after Redis has replied "try again later" for a minute', async () => {
+  test('keeps trying to report its outcome to its duplicates while Redis refuses writes for a minute, and then succeeds', async () => {
     let ends: PrimaryEnd[] | undefined = undefined;
     const refusal = new Error('NOREPLICAS Not enough good replicas to write.');
     const { clock, ports } = portsOf((end) => (ends ? Promise.resolve(void ends.push(end)) : Promise.reject(refusal)));

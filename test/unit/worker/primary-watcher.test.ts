@@ -13,7 +13,7 @@ test.each([
   ['ends within a second', { mayRunAgain: false }, 0],
   ['waits for its retry', { mayRunAgain: true }, 1],
 ])(
-  'a worker keeps polling for the duplicates of a call only while the call may run again (it %s, %j: %i polls)',
+  'a worker that ran a deduplicated call keeps polling Redis about it only while it may run again (it %s, %j: %i polls)',
   async (_name, end, polls) => {
     const [clock, pollPrimary] = [new ManualClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
     let nowMs = 0;
@@ -39,7 +39,7 @@ test.each([
   ['no final state', stored('SUCCESS', 4), undefined, []],
   ['nothing after it was revoked', stored('PROGRESS', 4), stored('REVOKED'), []],
 ])(
-  'a call that `unique` merged as a duplicate mirrors the state of the call that runs, and gets %s',
+  'a duplicate call that `unique` merged shows the intermediate states of the call that actually runs: it gets %s',
   (_name, survivor, text, expected) => {
     const copies = stateCopiesOf({ id: 'one', text: survivor }, [{ id: 'two', text, isRevoked: false }], 0);
     expect(copies.map((copy) => Object.values(JSON.parse(copy.text) as Record<string, unknown>).slice(0, 2))).toEqual(

@@ -70,7 +70,7 @@ test.each([
   { cause: 'a slow load', loadMs: 20_000, drainedMs: 0 },
   { cause: 'a long drain', loadMs: 0, drainedMs: 20_000 },
 ])(
-  'a worker thread that was slow to replace because of $cause runs for five times that long before it is replaced again',
+  'a worker thread whose start was delayed by $cause runs for five times that delay before an uncaught error gets it replaced',
   ({ loadMs, drainedMs }) => {
     secondsServed();
     const [watch, replace] = [schedule.watch(drainedMs), vi.fn(() => true)];

@@ -126,7 +126,9 @@ describe('when a worker has taken a message from the broker', () => {
       want: { todo: 'End', outcome: { kind: 'Succeeded', resultText: '[1.0, 2]' } },
     },
     { why: 'a malformed message is set aside', text: 'x', want: { todo: 'Bury', error: { code: 'NotJson' } } },
-  ])('$why', ({ text, want }) => expect(triageMessage({ text }, around)).toMatchObject(want));
+  ])('it runs the task only if that is valid, due and still allowed to run: $why', ({ text, want }) =>
+    expect(triageMessage({ text }, around)).toMatchObject(want),
+  );
 });
 
 test('a task that was revoked in the meantime ends as revoked, without running', () => {
@@ -183,8 +185,9 @@ describe('when a worker takes a message for a task that it does not have registe
       place: 'Elsewhere',
       want: { todo: 'End', outcome: { kind: 'NotRegistered' } },
     },
-  ] as const)('$why', ({ text, place, want }) =>
-    expect(triageMessage({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
+  ] as const)(
+    'it passes the message on if other workers know the task, and otherwise fails the task: $why',
+    ({ text, place, want }) => expect(triageMessage({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
   );
 
   test('a message that is passed on to other workers is not marked as redelivered, and keeps the time when it was first passed on', () => {

@@ -23,7 +23,7 @@ function openTasks(answer: (requestedAtMs: number) => TaskLocationStatus['known'
   return { clock, tasks: new UnknownTasks({ locateTask: ask, log, nowMs: () => clock.nowMs }) };
 }
 
-test('when a worker asks others whether they know an unregistered task, their answer applies only to messages that arrived before the question', async () => {
+test('a worker asks again whether other workers know an unregistered task for a message that arrived after its last question', async () => {
   let heardAtMs = aheadMs;
   const { clock, tasks } = openTasks(() => ({ availability: 'Elsewhere', atMs: heardAtMs }));
   const [first, second] = [delivery('1'), delivery('2')];
@@ -48,7 +48,7 @@ test('a worker with thousands of messages for one unregistered task asks only on
   expect(clock.asked).toBe(1);
 });
 
-test('a task counts as unregistered on all workers if no worker answers when asked whether it knows the task', async () => {
+test('a worker concludes that no worker can run an unregistered task if nobody answers its question about that task for 15 seconds', async () => {
   const { clock, tasks } = openTasks(() => undefined);
   const message = delivery('1');
   for (; clock.nowMs <= 15_000; clock.nowMs += 250) {
@@ -75,7 +75,7 @@ test('a worker that has asked others about an unregistered task restarts its wai
   expect(tasks.availabilityOf(message, 'x')).toBe('Elsewhere');
 });
 
-test("a task counts as unregistered on all workers if the broker's permissions forbid asking other workers about it", async () => {
+test("a worker concludes that no worker can run an unregistered task if the broker's permissions forbid asking other workers about it", async () => {
   const { tasks } = openTasks(() => {
     throw new BrokerUnavailable('no', { isForbidden: true });
   });

@@ -74,7 +74,7 @@ describe('a task result that is stored in binary form', () => {
     others: [new Date(0), { $tensor: '0' }, Infinity],
   };
 
-  test('is rejected if it is circular, before its bytes are copied again', () => {
+  test('is rejected if it has a circular reference, without copying its Buffers more than once', () => {
     const [circle, added]: [Record<string, unknown>, unknown[]] = [{ bytes: Buffer.from('a') }, []];
     circle['self'] = circle;
     expect(() => encodeValue(circle, { add: (each) => ({ at: added.push(each) }) })).toThrow(

@@ -160,7 +160,7 @@ describe('a run whose state Redis has lost is written back by the operator', () 
   test.each([
     { over: 'nothing', found: undefined },
     { over: 'an older head', found: { ...stored, head: older } },
-  ])('if Redis has $over', ({ found }) => {
+  ])('and accepted by Redis if that has $over for the run', ({ found }) => {
     expect(restore(found, 7, { ...stored, fence: 7 })).toEqual({ answer: { ok: true, rev: 4 }, next: stored });
   });
 

@@ -80,7 +80,7 @@ describe("when workflow runs of equal priority share a queue's capacity", () => 
       claims: [claim(5, 9), claim(1, 9), claim(1, 9)],
       given: [0, 2, 1],
     },
-  ])('$what', ({ places, claims, given }) => {
+  ])('free capacity goes first to the runs with the fewest tasks in flight: $what', ({ places, claims, given }) => {
     expect(shareFairly(places, claims)).toEqual(given);
   });
 

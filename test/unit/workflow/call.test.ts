@@ -48,7 +48,7 @@ function taskNamed({ plan }: RunView, name: string): TaskStep {
 
 const t = (task: string, given: object = {}) => ({ task, ...given });
 
-describe('in a workflow, the result of', () => {
+describe('in a workflow', () => {
   const ends = { a: '1.0', b: 'NaN', c: '"c"', d: '[ ]' };
   test.each([
     { why: 'a task is its stored result', spec: t('a'), want: '1.0' },
@@ -61,17 +61,17 @@ describe('in a workflow, the result of', () => {
       want: '[[1.0, []], [ ]]',
     },
     { why: 'a chord is that of its body', spec: { chord: { header: [t('a'), t('b')], body: t('c') } }, want: '"c"' },
-  ])('$why', ({ spec, want }) => {
+  ])("each kind of step returns the result that Celery's canvas defines: the result of $why", ({ spec, want }) => {
     const { plan, state } = view(spec, ends);
     expect(valueOf(plan, state, { step: 0, member: 0 })).toBe(want);
   });
 
-  test('a step that failed with `onFailure: Continue` is null', () => {
+  test('the result of a step that failed with `onFailure: Continue` is null', () => {
     const { plan, state } = view({ group: [t('a'), t('b')] }, { a: { state: 'Continued', kept: failure }, b: '1' });
     expect(valueOf(plan, state, { step: 0, member: 0 })).toBe('[null, 1]');
   });
 
-  test('a step whose stored result is gone is an error that names the step', () => {
+  test('reading the result of a step fails with an error that names the step if the stored result is gone', () => {
     const { plan, state } = view({ group: [t('a'), t('b')] }, { a: '1', b: { state: 'Succeeded' } });
     expect(() => valueOf(plan, state, { step: 0, member: 0 })).toThrow(ResultLost);
     expect(() => valueOf(plan, state, { step: 0, member: 0 })).toThrow(
@@ -110,7 +110,7 @@ describe('the call that the operator builds for a workflow task', () => {
       spec: { ...t('a'), finally: [t('x', { ...args, immutable: true })] },
       want: ['1.5'],
     },
-  ])('$why', ({ spec, want }) => {
+  ])("has the task's own arguments after any input from earlier steps: a task $why", ({ spec, want }) => {
     const seen = view(spec, { a: '1.0', b: 'NaN' });
     expect(callOf(seen, taskNamed(seen, 'x'), 0, outcome)).toEqual({
       form: 'Plain',
@@ -135,7 +135,7 @@ describe('the call that the operator builds for a workflow task', () => {
       given: { immutable: true, args: [{ $result: 'all' }] },
       what: 'an argument with $result references',
     },
-  ])('is checked against a configured size limit: $why', ({ given, what }) => {
+  ])('is rejected if its input is one byte over the configured size limit (input: $why)', ({ given, what }) => {
     const spec = { chain: [{ name: 'all', group: [t('a'), t('b')] }, t('x', given)] };
     const ends = { a: `"${'x'.repeat(1_000)}"`, b: `"${'x'.repeat(1_000)}"` };
     const held = (listBytes: number) => ({ ...view(spec, ends), payloadLimits: { resultBytes: 1_024, listBytes } });
@@ -269,7 +269,7 @@ describe('the Celery message that the operator sends for a workflow task', () =>
     },
     { why: 'was revoked, while a copy of it may yet succeed', end: { state: 'Cancelled', kept: failure } },
   ] as const)(
-    'comes with a FAILURE result to store first, under a separate id, if it is the errback of a task that $why',
+    'refers to a substitute FAILURE result, stored under a separate id, if it is the errback of a task that $why',
     ({ end }) => {
       const message = sent(view(failing, { a: '1', b: end }), 'e', true);
       const id = message.prerequisite?.id ?? '';
@@ -317,7 +317,7 @@ describe("a task failure that is stored in a run's state", () => {
   );
 });
 
-test("a `map`'s list of results that is too long for one string is rejected from the lengths of its parts, without being built", () => {
+test('the results of a `map` are rejected as too large, without being concatenated, if together they would exceed the maximum string length', () => {
   const { plan, state } = view({ map: { range: 600, task: 'a' } }, {});
   const done = { state: 'Succeeded' as const, lost: 0, carried: false, attempt: 0, atTicks: 0 };
   const members = Array.from({ length: 600 }, (_, member) => [2 + member, done] as const);

@@ -169,7 +169,7 @@ describe("the checkpoint in a Workflow's status for a run of 100,000 tasks", () 
     test.each([
       { why: 'leaves space for the cache hits', again: 0, keepsHits: true },
       { why: 'is reduced by dropping the cache hits if they do not fit', again: 0.12, keepsHits: false },
-    ])('$why', ({ again, keepsHits }) => {
+    ])('records which tasks were cache hits only if that fits its size limit: it $why', ({ again, keepsHits }) => {
       const slots = randomly(0.05, again);
       const plain = keptOf(aRun({ slots }));
       const marked = plain.slice();

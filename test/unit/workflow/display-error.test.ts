@@ -49,12 +49,12 @@ describe('when a task has raised an exception, the status of its Workflow', () =
       type: 'TimeLimitExceeded',
       message: '3',
     },
-  ])('shows $why', ({ failure, type, message }) => {
+  ])('shows the exception as a readable type and message: $why', ({ failure, type, message }) => {
     expect(displayError(failure)).toEqual({ type, message });
     expect(displayErrorText(failure)).toBe(`${type}: ${message}`);
   });
 
-  test("shows the operator's own message without its quoted parts if error messages are hidden", () => {
+  test("omits the task's error text from an operator message that quotes it, if error messages are configured to be hidden", () => {
     const quoting = engineFailure('ConditionFailed', 'spec: retry.when: no int', '; the task failed with E: secret');
     const both = 'spec: retry.when: no int; the task failed with E: secret';
     expect([displayError(quoting).message, displayErrorText(quoting)]).toEqual([both, `ConditionFailed: ${both}`]);

@@ -229,9 +229,12 @@ describe('when the operator decides which steps of a run are due to start', () =
       root: 'Succeeded',
       stage: 'Ended',
     },
-  ])('$why', ({ spec, slots, due, root, stage = 'Running' }) => {
-    expect(seen(spec, slots)).toMatchObject({ due, root, stage });
-  });
+  ])(
+    'a step is due only if it was not sent yet and the steps that it waits for have ended: $why',
+    ({ spec, slots, due, root, stage = 'Running' }) => {
+      expect(seen(spec, slots)).toMatchObject({ due, root, stage });
+    },
+  );
 
   test('the steps after a failure are skipped, including their nested steps', () => {
     const spec = { chain: [t('a'), { group: [t('b', { link: [t('bl')], linkError: [t('be')] }), { group: [] }] }] };
@@ -274,7 +277,10 @@ describe('after a run is cancelled', () => {
       stage: 'Finalizing',
     },
     { why: 'a group keeps its failure', spec: group, slots: { a: 'Failed' }, due: [], root: 'Failed', stage: 'Ended' },
-  ])('$why', ({ spec, slots, due, root, stage = 'Running' }) => {
-    expect(seen(spec, slots, 'Cancelled')).toMatchObject({ due, root, stage });
-  });
+  ])(
+    'no new step starts except errbacks and `finally` tasks, and existing outcomes are kept: $why',
+    ({ spec, slots, due, root, stage = 'Running' }) => {
+      expect(seen(spec, slots, 'Cancelled')).toMatchObject({ due, root, stage });
+    },
+  );
 });

@@ -56,7 +56,7 @@ describe("the message in a Workflow's status condition for a failed step", () =>
       failure: { ...at, type: 'TimeLimitExceeded', message: 'spec.chain[0]: ran longer than its timeLimit of 3 s' },
       says: 'spec.chain[0]: task load failed with TimeLimitExceeded: ran longer than its timeLimit of 3 s',
     },
-  ])('gives $why', ({ failure, says }) => {
+  ])('says which step failed and why: it gives $why', ({ failure, says }) => {
     expect(describeStepFailure(failure)).toBe(says);
   });
 });

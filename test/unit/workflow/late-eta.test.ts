@@ -13,7 +13,7 @@ describe('the `eta` of a task in a Workflow', () => {
   test.each([
     { why: 'may be in the past', eta: '2020-01-01T00:00:00Z' },
     { why: 'may be as late as a run may last', eta: '2028-05-12T00:00:00Z' },
-  ])('$why', ({ eta }) => {
+  ])('is accepted up to the maximum duration of a run: it $why', ({ eta }) => {
     expect(lateEtaError(planned(eta), createdAtMs)).toBeUndefined();
   });
 

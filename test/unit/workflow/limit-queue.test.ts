@@ -76,22 +76,30 @@ test.each<[string, readonly Options[], string]>([
   ['a retry waits, and replaces nobody', [started, { ...retried, limit: replace }], 'a Run, b Wait'],
   ['a retry is never skipped', [started, { ...retried, limit: skip }], 'a Run, b Wait'],
   ['a retry that was cancelled needs no permit', [{ status: failed, spec: { retryFailed: 1, cancel: true } }], ''],
-])("when a Workflow's `limit` restricts how many runs are active at once, %s", (_, all, expected) => {
-  const verdicts = decideLimit(runs(...all).flatMap((run) => contenderOf(run) ?? []));
-  expect([...verdicts].map(([name, verdict]) => [name, ...Object.values(verdict)].join(' ')).join(', ')).toBe(expected);
-});
+])(
+  "a Workflow's `limit` lets only `maxRunning` runs be active at once, and the others wait in line: %s",
+  (_, all, expected) => {
+    const verdicts = decideLimit(runs(...all).flatMap((run) => contenderOf(run) ?? []));
+    expect([...verdicts].map(([name, verdict]) => [name, ...Object.values(verdict)].join(' ')).join(', ')).toBe(
+      expected,
+    );
+  },
+);
 
 test.each<[string, readonly Options[], number, boolean]>([
   ['the next run waits for its tasks', [{}], 1, false],
   ['the next run starts when its tasks have stopped', [{}], 0, true],
   ['a run does not wait for its tasks if another permit is free', [{ limit: two }], 1, true],
   ['a run waits for its tasks if an earlier run gets the free permit', [started, { limit: two }], 1, false],
-])('when a running Workflow that counts against a concurrency `limit` is deleted, %s', (_, all, deleted, fits) => {
-  const contenders = runs(...all).flatMap((run) => contenderOf(run) ?? []);
-  expect(fitsBesideDeleted(contenders.at(-1)!, decideLimit(contenders), deleted)).toBe(fits);
-});
+])(
+  'a deleted Workflow counts against its concurrency `limit` until its tasks have stopped: %s',
+  (_, all, deleted, fits) => {
+    const contenders = runs(...all).flatMap((run) => contenderOf(run) ?? []);
+    expect(fitsBesideDeleted(contenders.at(-1)!, decideLimit(contenders), deleted)).toBe(fits);
+  },
+);
 
-test('a run under a concurrency `limit` stores a permit that names its Workflow and the limit, and other runs store no permit', () => {
+test("a run under a concurrency `limit` stores a record of its Workflow's name and that limit, and a run without a limit stores none", () => {
   const [run, plain] = runs({ limit: { key: 'Acme Inc' } }, { spec: { limit: undefined } });
   expect(parsePermit(permitOf(run!)!)).toEqual({ name: 'a', limitId: limitIdOf(run!) });
   expect(permitOf(plain!)).toBeUndefined();

@@ -21,7 +21,7 @@ describe('a Workflow that cannot start, for example because no queue takes its t
       { cancel: false, deadlineMs: 5_000, ageMs: 5_000 },
       ['DeadlineExceeded', "the Workflow's deadline of 5s passed before it could start"],
     ],
-  ])('%s', (_, asked, expected) => {
+  ])('waits until it is cancelled or its deadline passes: it %s', (_, asked, expected) => {
     const end = endNeverStarted({ why, ...asked });
     const message = `${expected?.[1]}, and no handler was called: NoQueue: spec: no TaskQueue takes task add`;
     expect(end).toEqual(expected === undefined ? undefined : { status: 'False', reason: expected[0], message });

@@ -25,7 +25,7 @@ function renewed(
   return names;
 }
 
-describe('retrying a run with `retryFailed` resets', () => {
+describe('retrying a run with `retryFailed`', () => {
   test.each([
     {
       why: 'the task that failed, and not those that succeeded before it',
@@ -63,9 +63,12 @@ describe('retrying a run with `retryFailed` resets', () => {
       became: { a: [ok, { ...bad, member: 1 }, { ...ok, member: 2 }] },
       want: ['a 1'],
     },
-  ])('$why', ({ spec, became, want }) => {
-    expect(renewed(spec, became as Readonly<Record<string, readonly MemberState[]>>)).toEqual(want);
-  });
+  ])(
+    'runs only the unsuccessful tasks and their callbacks, errbacks and `finally` tasks again: it resets $why',
+    ({ spec, became, want }) => {
+      expect(renewed(spec, became as Readonly<Record<string, readonly MemberState[]>>)).toEqual(want);
+    },
+  );
 });
 
 describe('when a run is retried, a step with tolerated failures and cancelled tasks', () => {
@@ -84,6 +87,9 @@ describe('when a run is retried, a step with tolerated failures and cancelled ta
 test.each([
   { why: 'a tick after now', roundsAt: [], nowTicks: 7, want: 8 },
   { why: 'a tick after the latest recorded time if the clock was set back', roundsAt: [3, 9], nowTicks: 7, want: 10 },
-])("the recorded start of a run's retry is $why", ({ roundsAt, nowTicks, want }) => {
-  expect(nextRoundAt({ roundsAt }, nowTicks)).toBe(want);
-});
+])(
+  "the recorded start time of a run's retry is later than both the clock and all earlier retries: it is $why",
+  ({ roundsAt, nowTicks, want }) => {
+    expect(nextRoundAt({ roundsAt }, nowTicks)).toBe(want);
+  },
+);

@@ -94,11 +94,14 @@ describe('when the operator checks timeouts, an attempt of a task', () => {
       at: 9_100,
       overdue: { by: 'Fail', type: 'WaitLimitExceeded' },
     },
-  ])('$why', ({ task, slot, at, overdue, next }) => {
-    const found = overdueAttempts(aRunView({ task: 'a', ...task }, { a: [slot] }), at);
-    if (overdue === undefined) expect(found).toEqual({ overdue: [], nextTicks: next });
-    else expect(found.overdue).toMatchObject([{ step: 0, member: 0, ...overdue }]);
-  });
+  ])(
+    'times out only when its `waitLimit`, `expires` or `timeLimit` has passed: an attempt $why',
+    ({ task, slot, at, overdue, next }) => {
+      const found = overdueAttempts(aRunView({ task: 'a', ...task }, { a: [slot] }), at);
+      if (overdue === undefined) expect(found).toEqual({ overdue: [], nextTicks: next });
+      else expect(found.overdue).toMatchObject([{ step: 0, member: 0, ...overdue }]);
+    },
+  );
 
   test.each([
     { why: 'after 20 minutes if no worker took it', handler: {}, slot: published, minutes: 20 },
@@ -129,7 +132,7 @@ describe('when the operator checks timeouts, an attempt of a task', () => {
     expect(overdue.map(({ step }) => step)).toEqual([2]);
   });
 
-  test('is checked separately for each item of a `map`', () => {
+  test('in a `map` times out independently of the other items, counted from when it was sent', () => {
     const view = aRunView(
       { map: { task: 'a', range: 3, waitLimit: '10s' } },
       {

@@ -45,17 +45,20 @@ function recorded(step: number, { slot = {}, attempt = 2, seen }: Row, payloadLi
   return recordOf(plan, state, { step, member: 0, attempt, ...seen }, { ...context, payloadLimits });
 }
 
-describe('a ChordError that Celery stores under the task id of an errback', () => {
+describe('a ChordError stored under the task id of an errback, which plain Celery workers call through `celery.chord_unlock`,', () => {
   const withErrback = planOf(normalise({ task: 'a', linkError: [{ task: 'b' }] }));
 
   test.each([
     { why: 'is its success if Redis lost the record of its carrier', state: 'Waiting', want: 'Succeeded' },
     { why: 'is its failure if it was sent without a carrier', state: 'Published', want: 'Failed' },
-  ] as const)('$why', ({ state, want }) => {
-    const slots = withSlots(new Uint8Array(0), [[1, { ...at, state }]]);
-    const seen = { step: 1, member: 0, attempt: at.attempt, seen: 'Failed', failure: chordError } as const;
-    expect(recordOf(withErrback, { ...initialState(0), slots }, seen, context)?.slot.state).toBe(want);
-  });
+  ] as const)(
+    "is recorded as the errback's failure only if the errback was sent without that wrapper task: it $why",
+    ({ state, want }) => {
+      const slots = withSlots(new Uint8Array(0), [[1, { ...at, state }]]);
+      const seen = { step: 1, member: 0, attempt: at.attempt, seen: 'Failed', failure: chordError } as const;
+      expect(recordOf(withErrback, { ...initialState(0), slots }, seen, context)?.slot.state).toBe(want);
+    },
+  );
 });
 
 describe('from what workers report about a task, the operator records', () => {
@@ -118,7 +121,7 @@ describe('from what workers report about a task, the operator records', () => {
       seen: { seen: 'Failed', failure: chordError },
       want: { state: 'Failed', keep: `{"exc":${chordError.exc},"traceback":null}` },
     },
-  ])('$why', (row) => {
+  ])("the task's new state, unless the report is outdated: it records $why", (row) => {
     const got = recorded(2, row);
     if (row.want === undefined) {
       expect(got).toBeUndefined();
@@ -145,39 +148,48 @@ describe('from what workers report about a task, the operator records', () => {
     { why: 'of the largest allowed size', text: `"${'x'.repeat(resultBytes - 2)}"`, state: 'Succeeded' },
     { why: 'one byte over the limit', text: `"${'x'.repeat(resultBytes - 1)}"`, state: 'Failed' },
     { why: 'over the limit in bytes but not in characters', text: `"${'ü'.repeat(resultBytes / 2)}"`, state: 'Failed' },
-  ])('a task with a result $why as $state', ({ text, state }) => {
-    const got = recorded(2, { why: '', seen: { seen: 'Succeeded', result: json(text) } });
-    expect(got?.slot.state).toBe(state);
-    if (state === 'Failed') {
-      expect(got?.keep).toContain('ResultTooLarge');
-      expect(got?.keep).toContain('spec.chain[1]');
-      expect(got?.keep?.length).toBeLessThan(1_000);
-    }
-  });
+  ])(
+    'a task as failed only if its result exceeds the default size limit (a result $why: $state)',
+    ({ text, state }) => {
+      const got = recorded(2, { why: '', seen: { seen: 'Succeeded', result: json(text) } });
+      expect(got?.slot.state).toBe(state);
+      if (state === 'Failed') {
+        expect(got?.keep).toContain('ResultTooLarge');
+        expect(got?.keep).toContain('spec.chain[1]');
+        expect(got?.keep?.length).toBeLessThan(1_000);
+      }
+    },
+  );
 
   test.each([
     { why: 'at a configured limit', length: 2_046, state: 'Succeeded' },
     { why: 'one byte over a configured limit', length: 2_047, state: 'Failed' },
-  ])('a task with a result $why as $state', ({ length, state }) => {
-    const seen: Seen = { seen: 'Succeeded', result: json(`"${'x'.repeat(length)}"`) };
-    const got = recorded(2, { why: '', seen }, { ...defaultPayloadLimits, resultBytes: 2_048 });
-    expect(got?.slot.state).toBe(state);
-    if (state === 'Succeeded') return;
-    const said = /spec\.chain\[1\].*2049 bytes.*2048; .*store it elsewhere.*administrator.*payloads\.maxResultBytes/;
-    expect(got?.keep).toMatch(said);
-  });
+  ])(
+    'a task as failed only if its result exceeds a configured size limit (a result $why: $state)',
+    ({ length, state }) => {
+      const seen: Seen = { seen: 'Succeeded', result: json(`"${'x'.repeat(length)}"`) };
+      const got = recorded(2, { why: '', seen }, { ...defaultPayloadLimits, resultBytes: 2_048 });
+      expect(got?.slot.state).toBe(state);
+      if (state === 'Succeeded') return;
+      const said = /spec\.chain\[1\].*2049 bytes.*2048; .*store it elsewhere.*administrator.*payloads\.maxResultBytes/;
+      expect(got?.keep).toMatch(said);
+    },
+  );
 });
 
 test.each([
   { how: 'signal 9 (SIGKILL)', want: { state: 'Scheduled', attempt: 3, lost: 2 } },
   { how: 'exitcode 1', want: { state: 'Waiting', attempt: 3, lost: 3 } },
-])('a task whose worker process ended with $how as $want.state for its next attempt', ({ how, want }) => {
-  const exc = json(`{"exc_type":"WorkerLostError","exc_message":["Worker exited prematurely: ${how} Job: 0."]}`);
-  const escalating = planOf(normalise({ task: 'a', retry: { maxRetries: 1, escalateTo: 'large' } }));
-  const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[0, { ...at, lost: 2 }]]) };
-  const seen: Observation = { step: 0, member: 0, attempt: 2, seen: 'Lost', failure: { ...chordError, exc } };
-  expect(recordOf(escalating, state, seen, context)?.slot).toMatchObject(want);
-});
+])(
+  'a task with `retry.escalateTo` gets another attempt after its worker process ends with $how (new state: $want.state)',
+  ({ how, want }) => {
+    const exc = json(`{"exc_type":"WorkerLostError","exc_message":["Worker exited prematurely: ${how} Job: 0."]}`);
+    const escalating = planOf(normalise({ task: 'a', retry: { maxRetries: 1, escalateTo: 'large' } }));
+    const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[0, { ...at, lost: 2 }]]) };
+    const seen: Observation = { step: 0, member: 0, attempt: 2, seen: 'Lost', failure: { ...chordError, exc } };
+    expect(recordOf(escalating, state, seen, context)?.slot).toMatchObject(want);
+  },
+);
 
 describe('one cycle in which the operator processes the task events of a run', () => {
   const empty = initialState(0);
@@ -238,7 +250,7 @@ test.each([
   { cancelled: 'Cancelled', cause: "ValueError('no')", want: 'Failed' },
   { cancelled: '', cause: "TaskRevokedError('terminated')", want: 'Failed' },
 ])(
-  'a task replaced by a chord that fails with $cause ends as $want when the run\'s cancellation is "$cancelled"',
+  'a task replaced by a chord ends as cancelled only if a member was revoked in a cancelled run ($cause: $want, run "$cancelled")',
   ({ cancelled, cause, want }) => {
     const exc = json(JSON.stringify({ exc_type: 'ChordError', exc_message: [`Dependency a raised ${cause}`] }));
     const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[1, at]]), cancelled } as Parameters<

@@ -203,7 +203,7 @@ describe("when Redis loses a run's state, a new operator that recovers it from t
       ends: 2,
       again: ['a'],
     },
-  ])('$why', ({ spec, ends, again }) => {
+  ])('runs finished tasks again only if their lost results are still needed: it $why', ({ spec, ends, again }) => {
     const [run, other] = [new TestRun(spec), new TestRun(spec)];
     for (let i = 0; i < ends; i += 1) run.end(0);
     const before = new Map(run.ended);
@@ -217,7 +217,7 @@ describe("when Redis loses a run's state, a new operator that recovers it from t
     expect(runAgain).toBeGreaterThanOrEqual(again.length);
   });
 
-  test('counts the tasks that were last known to be in progress as sent again', () => {
+  test('reports how many tasks it sends again because they were last known to be in progress', () => {
     const run = new TestRun(chord);
     const then = run.stored();
     expect(fromStatus(run, then)?.sentAgain).toBe(3);

@@ -69,7 +69,7 @@ describe('the 8-byte records in which a run stores the states of its tasks', () 
     expect(slots).toEqual(new Uint8Array(8));
   });
 
-  test('count as ended from state code 16 on, and as in flight when published, running or retrying', () => {
+  test('treat only the final states as ended, and only Published, Running and Retrying as in flight', () => {
     expect(states.filter(hasEnded)).toEqual(states.slice(5));
     expect(states.filter(isInFlight)).toEqual(['Published', 'Running', 'Retrying']);
   });
@@ -97,7 +97,7 @@ describe("the digest that identifies a Workflow's spec", () => {
     { why: 'depends on the order of lists', a: '{"args":[1,2]}', b: '{"args":[2,1]}', same: false },
     { why: 'depends on how numbers are written', a: '{"args":[1.0]}', b: '{"args":[1]}', same: false },
     { why: 'depends on every value', a: '{"task":"t"}', b: '{"task":"t","immutable":false}', same: false },
-  ])('$why', ({ a, b, same }) => {
+  ])('changes with any value in the spec, but not with the order of keys: it $why', ({ a, b, same }) => {
     expect(frozenSpecText(parseJson(a) as object) === frozenSpecText(parseJson(b) as object)).toBe(same);
   });
 });

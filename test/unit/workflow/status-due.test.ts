@@ -198,10 +198,13 @@ describe('the status of a Workflow is written', () => {
       since: 600_000,
       want: 'Now',
     },
-  ])('$why', ({ shown, next, age = 1_000, since, wasTransition, want }) => {
-    const due = statusDue(shown, next, { nowMs: 1e9, begunAtMs: 1e9 - age, writtenAtMs: 1e9 - since, wasTransition });
-    expect(due).toEqual(typeof want === 'number' ? { write: 'Later', afterMs: want } : { write: want });
-  });
+  ])(
+    'promptly for important changes, and later or never for others: $why',
+    ({ shown, next, age = 1_000, since, wasTransition, want }) => {
+      const due = statusDue(shown, next, { nowMs: 1e9, begunAtMs: 1e9 - age, writtenAtMs: 1e9 - since, wasTransition });
+      expect(due).toEqual(typeof want === 'number' ? { write: 'Later', afterMs: want } : { write: want });
+    },
+  );
 });
 
 /** Writes of a run that changes ten times a second, from its first to its last. */

@@ -38,7 +38,7 @@ describe("where a task runs (queue, pool and worker), as shown in the Workflow's
     },
     { why: 'omits control characters', name: 'celery@\x1b[31mhost\n1', is: { worker: 'celery@host 1' } },
     { why: 'truncates a worker name that is too long', name: 'x'.repeat(999), is: { worker: 'x'.repeat(320) } },
-  ])('$why', ({ name, is }) => {
+  ])('is derived from the name that the worker reports: it $why', ({ name, is }) => {
     expect(workerFieldsOf(name)).toEqual(is);
   });
 

@@ -9,7 +9,7 @@ test('`kubectl arpeggio why` advises force-deleting an unresponsive pod that is 
   expect(sentence).toContain('--force to run its tasks again (its worker may go on until drainTimeout)');
 });
 
-test('`kubectl arpeggio why` advises deleting an unresponsive pod that is not draining with a short grace period, or by force if terminating', () => {
+test('for an unresponsive pod that is not draining, `kubectl arpeggio why` advises deleting it with a grace period of one second', () => {
   const { sentence, command } = unresponsiveWorkerCause(worker, 'shop');
   expect(command).toBe('kubectl delete pod w-1 -n shop --grace-period=1');
   expect(sentence).toContain('with --force if it is already terminating');

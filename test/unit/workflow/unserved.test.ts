@@ -68,15 +68,18 @@ describe('the status of a Workflow whose task is in a queue that no worker serve
       says: '0 of 2 tasks done; spec.suspend is true',
       shows: undefined,
     },
-  ])('$why', ({ spec, became, suspended = false, unserved, says, shows }) => {
-    const view = aRunView(spec, became);
-    const causeOf = (slot: number) => (unserved === undefined || unserved.includes(slot) ? nobody : undefined);
-    const report = { identity, view, rev: 1, begunAtMs: 0, suspended, reports: new Map<number, never>() };
-    const status = statusOf({ ...report, causeOf }, context);
-    expect(status.conditions?.[0]?.message).toBe(says);
-    expect(status.unservedQueue).toBe(shows);
-    expect(status.blockedBy).toBe(shows && 'NoWorkerPool');
-  });
+  ])(
+    'says that it waits for a worker only if that queue really holds it up: it $why',
+    ({ spec, became, suspended = false, unserved, says, shows }) => {
+      const view = aRunView(spec, became);
+      const causeOf = (slot: number) => (unserved === undefined || unserved.includes(slot) ? nobody : undefined);
+      const report = { identity, view, rev: 1, begunAtMs: 0, suspended, reports: new Map<number, never>() };
+      const status = statusOf({ ...report, causeOf }, context);
+      expect(status.conditions?.[0]?.message).toBe(says);
+      expect(status.unservedQueue).toBe(shows);
+      expect(status.blockedBy).toBe(shows && 'NoWorkerPool');
+    },
+  );
 
   test('names every cause and the objects responsible, and suggests a command for the first cause', () => {
     const view = aRunView({ group: [{ task: 'a' }, { task: 'b' }] }, { a: [queued], b: [queued] });
