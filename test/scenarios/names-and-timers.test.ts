@@ -46,7 +46,7 @@ describe('a reference to a workflow step by its name', () => {
       when: '!has(steps.it.result)',
     },
   ])(
-    'has the state Failed in `when` conditions, and is null in arguments, if the step was allowed to fail: $why',
+    'has the state Failed in `when` conditions, and gives null as an argument, if that step failed with `onFailure: Continue`: $why',
     async ({ element, when }) => {
       const told = { task: 'told', when: `steps.it.state == 'Failed' && ${when}` };
       const { calls } = await ran({
@@ -56,7 +56,7 @@ describe('a reference to a workflow step by its name', () => {
     },
   );
 
-  test("gives the step's input if its `when` was false, and gives errbacks and `finally` tasks null if a failure skipped the step", async () => {
+  test("gives the named step's input if its `when` condition was false, and null if an earlier failure skipped that step", async () => {
     const { calls } = await ran({
       chain: [
         { task: 'add', args: [5] },

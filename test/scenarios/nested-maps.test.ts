@@ -103,9 +103,12 @@ describe('a map within a map', () => {
       },
       want: [[1, null], null, [3]],
     },
-  ])('returns the expected nested results when it runs $why', async ({ spec, want }) => {
-    expect((await ran(spec)).stored?.result).toEqual(want);
-  });
+  ])(
+    'returns nested lists of results, with one entry for each outer item, when it runs $why',
+    async ({ spec, want }) => {
+      expect((await ran(spec)).stored?.result).toEqual(want);
+    },
+  );
 
   test('applies its `batch`, `maxParallel` and `maxFailures` separately for each outer item', async () => {
     const { world, driver } = await listed({ batch: 2, maxParallel: 1, maxFailures: 1 });
@@ -142,7 +145,7 @@ describe('a map within a map', () => {
     expect([(await seen(world, driver)).root, world.waiting]).toEqual(['Cancelled', []]);
   });
 
-  test('recomputes an input list that Redis has lost only for the outer item that still needs the list', async () => {
+  test("reruns the step that made an inner map's list, after Redis has lost that list, only for outer items that are unfinished", async () => {
     const world = new RunWorld();
     const spec = customers(['a', 'b'], { countdown: '1s' });
     const engine = await world.engine();
@@ -232,7 +235,7 @@ describe('the limit on the total number of map items in a workflow', () => {
     expect(await polled(400, 360)).toMatchObject({ state: 'Succeeded', done: 401 });
   });
 
-  test("is separate from the limit on loop steps, whose error advises lowering the loop's `maxTimes`", async () => {
+  test("is not the limit that too many loop iterations exceed: that error advises lowering the loop's `maxTimes`", async () => {
     expect((await polled(100, 10_000)).failures?.[0]?.message).toContain(
       'exceeds 2000000; lower spec.chain[1].map.each.repeat.maxTimes',
     );

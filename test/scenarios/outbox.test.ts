@@ -137,7 +137,7 @@ describe('a task message whose publishing the broker has not confirmed', () => {
     { of: 'no queue that is known today', queues: [], left: { waiting: 1, revoked: 1 } },
   ];
   test.each(queuesOfThatDay)(
-    'keeps its ended run on record for cleanup until the broker answers again (message in $of)',
+    'is still cleaned up after its run has ended, by the next operator once the broker answers again (message in $of)',
     async (row) => {
       const world = new ApartWorld();
       const lost = flaky(world);
@@ -176,7 +176,7 @@ describe('a task message whose publishing the broker has not confirmed', () => {
     expect(world.waiting.map((text) => /"redelivered":\s*true/.test(text))).toEqual([false, true]);
   });
 
-  test('is not resent by the next operator if a worker has reported its task', async () => {
+  test('is not resent by the next operator if a worker has reported starting the task', async () => {
     const world = new ApartWorld();
     world.broker = 'Takes';
     const { store } = world;
@@ -274,7 +274,7 @@ test('a task message whose `waitLimit` passes while it is being published is rem
   expect(world.waiting).toEqual([]);
 });
 
-test('a delayed removal of messages from before `retryFailed` does not change how many messages the retried run may have queued', async () => {
+test('a workflow retried with `retryFailed` keeps its limit on queued messages when the cleanup of its earlier messages finishes late', async () => {
   const world = new ApartWorld();
   world.slots = 1;
   world.broker = 'Hangs';
@@ -341,7 +341,7 @@ describe('when the broker delivers a message to a worker before confirming the p
     expect(driver.run.outbox.messages).toHaveLength(1);
   });
 
-  test('sends nothing more while another message of the same publish may not have arrived', async () => {
+  test("does not send a chain's next step until the broker confirms the other messages that were published in the same batch", async () => {
     const { world, work } = await unconfirmed({ group: [{ chain: three.group }, { task: 'd' }] });
     await work(0);
     expect(world.hanging).toHaveLength(1);

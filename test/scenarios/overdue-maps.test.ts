@@ -17,7 +17,7 @@ function countObservations({ run }: RunDriver): () => number {
 }
 
 test.each([{ waitLimit: '2s' }, { expires: '2s' }])(
-  'each task of a large map that exceeds the limit %o is failed exactly once, and its message is removed from the queue',
+  'each task of a large map that waits in its queue beyond the time limit %o fails exactly once, and its message is removed',
   async (limit) => {
     const world = new RunWorld();
     world.slots = undefined;

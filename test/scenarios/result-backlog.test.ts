@@ -63,7 +63,7 @@ describe('task results that the operator has not processed yet', () => {
     expect(read.length).toBeLessThan(members + 10);
   });
 
-  test('are not kept from pub/sub notifications once the memory budget is used up, and a later poll finds them', async () => {
+  test("are ignored in pub/sub notifications once the operator's memory budget is used up, and are fetched by a later poll", async () => {
     const world = new RunWorld();
     const { results, read } = watched(world);
     const driver = await world.begin(await world.engine({ results, unprocessedResultBytes }), wide);
@@ -147,7 +147,7 @@ describe("a stored task result that looks larger than a workflow's size limit", 
     expect(world.take()).toMatchObject({ task: 'b', args: [null] });
   });
 
-  test("is fetched and accepted if the excess may be only metadata, such as Celery's `children`", async () => {
+  test("is fetched and accepted if the return value is small and only Celery's metadata, such as `children`, makes it large", async () => {
     const world = new RunWorld();
     const first = await world.engine();
     await world.begin(first, { task: 'a' });
@@ -181,7 +181,7 @@ test.each([
   { what: 'is logged as a warning', isClosed: false, warned: ['could not poll for task results; trying again'] },
   { what: 'is not logged as a warning if the engine was closed meanwhile', isClosed: true, warned: [] },
 ])(
-  "the operator's polling for task results logs only relevant failures: a failed poll $what",
+  "a failed poll for task results is logged only while the operator's workflow engine is running: the failure $what",
   async ({ isClosed, warned }) => {
     const world = new RunWorld();
     const { results } = watched(world);

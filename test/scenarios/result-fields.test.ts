@@ -81,9 +81,12 @@ describe("a map whose input refers to an earlier step's result by name", () => {
       chain: [data, told('input'), { ...doubled('data.rows'), when: 'result[0] != "input"' }],
       result: ['input'],
     },
-  ])('runs over the referenced list, in the case of $why', async ({ chain, result }) => {
-    expect((await ran(...chain)).result).toEqual(result);
-  });
+  ])(
+    "takes its items from the referenced list instead of from the previous step's result (case: $why)",
+    async ({ chain, result }) => {
+      expect((await ran(...chain)).result).toEqual(result);
+    },
+  );
 
   test.each([
     { before: data, name: 'data.first', type: 'NotAList' },

@@ -133,12 +133,15 @@ describe('retrying a workflow with `retryItems`', () => {
       calls: ['check 3', 'same [1,2,3,4,5]', 'check 3'],
       result: 3,
     },
-  ])('reruns exactly the work that a failed map item affects: $why', async ({ spec, calls, result }) => {
-    const { run, bad } = await ran(spec, 3);
-    bad.clear();
-    expect(await again(run)).toEqual(calls);
-    expect([run.state, run.result]).toEqual(['Succeeded', result]);
-  });
+  ])(
+    'reruns a failed map item and the steps that depend on it, and nothing else (rerun here: $why)',
+    async ({ spec, calls, result }) => {
+      const { run, bad } = await ran(spec, 3);
+      bad.clear();
+      expect(await again(run)).toEqual(calls);
+      expect([run.state, run.result]).toEqual(['Succeeded', result]);
+    },
+  );
 });
 
 describe('a `maxFailures` that is given in items, such as "4 items"', () => {
@@ -161,7 +164,7 @@ describe('a `maxFailures` that is given in items, such as "4 items"', () => {
     },
   );
 
-  test('counts only the uncached items of a failed batch, and `retryItems` reruns just those items', async () => {
+  test('counts only those items of a failed batch that had no cached result, and `retryItems` reruns just those items', async () => {
     const [cache, calls] = [newCache(), [] as number[][]];
     let bad = 3;
     const checkAll = (values: number[]): number[] => {

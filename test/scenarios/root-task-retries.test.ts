@@ -12,7 +12,7 @@ test.each([
   [['ValueError', 'ValueError'], 'FAILURE'],
   [['KeyError'], 'FAILURE'],
 ])(
-  'the caller of a one-task workflow with `retry` sees no outcome before the final one: errors %j end in %s',
+  'the caller of a one-task workflow with `retry` gets no result until the last attempt has ended: after the errors %j, the result is %s',
   async (errors, end) => {
     const world = new RunWorld();
     const retry = { maxRetries: 1, backoff: '1s', for: ['ValueError'] };

@@ -35,7 +35,7 @@ describe('retrying a workflow with `retryFailed`', () => {
     expect([root, stage, status.round, names]).toEqual(['Succeeded', 'Ended', 1, ['boom', 'add', 'clean']]);
   });
 
-  test('does not rerun a succeeded step that returned no list for the next map, so the retry is recorded as failed with NotAList', async () => {
+  test('fails again with NotAList, without rerunning the step, if a succeeded step returned no list for the map after it', async () => {
     const { world, driver } = await begun({ chain: [{ task: 'x' }, { map: { task: 'add' } }] });
     await world.succeed(world.take(), 5);
     await configure(world, driver, { retryFailed: 1 });
@@ -77,7 +77,7 @@ describe('retrying a workflow with `retryFailed`', () => {
     expect([root, names]).toEqual(['Succeeded', ['a', 'clean', 'b', 'clean']]);
   });
 
-  test("waits for the new deadline without busy-looping, even if the run's clock is ahead of Redis's", async () => {
+  test('does not make the operator busy-loop until the new deadline if the retry begins in the same instant as the failure', async () => {
     const { world, driver } = await begun({ task: 'a' });
     await world.fail(world.take());
     const after = vi.spyOn(world.clock, 'after');
@@ -240,7 +240,7 @@ describe('a custom state that a task has reported', () => {
       spec: { task: 'a' },
       next: (world: RunWorld, driver: RunDriver) => configure(world, driver, { retryFailed: 1 }),
     },
-  ])('is no longer shown once the task runs again in a new $why', async ({ spec, next }) => {
+  ])("disappears from the Workflow's status once the task is retried (as a new $why)", async ({ spec, next }) => {
     const { world, driver } = await begun(spec);
     const first = world.take();
     await tell(world, first, 'LOADING');

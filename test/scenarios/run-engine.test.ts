@@ -38,7 +38,7 @@ describe('a workflow run', () => {
     expect(await rootResult(world, driver)).toBe(6);
   });
 
-  test('publishes no task until the operator has allowed it to start', async () => {
+  test("publishes no task until the operator's controller gives the go-ahead for the run", async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
     await world.clock.advance(10_000);
@@ -48,7 +48,7 @@ describe('a workflow run', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('is not re-evaluated while nothing happens, however often it is told that it may start', async () => {
+  test('is evaluated only once by the operator, however often the controller repeats its go-ahead for the run', async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
     let looks = 0;
@@ -186,7 +186,7 @@ describe('a workflow run', () => {
 });
 
 describe('a workflow task whose message is missing from the broker', () => {
-  test('is resent with a new task id after two checks have found the message missing', async () => {
+  test('is resent with a new task id once the operator has twice looked for the message and not found it', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), { task: 'add', args: [4] });
     const lost = world.take();

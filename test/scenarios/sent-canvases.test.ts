@@ -107,7 +107,7 @@ describe('a large group sent by a Celery client', () => {
     expect(of('last')[0]?.argsText).toBe(`[[${times(30, () => 7).join(', ')}]]`);
   });
 
-  test('is parsed in a thread and stored outside its Workflow if it is too large for a Kubernetes object', async () => {
+  test('is parsed in a worker thread and stored outside its Workflow object if it is too large for a Kubernetes object', async () => {
     const members = times(30_000, (at) =>
       sig('a', [], { kwargs: { at, key: crypto.randomUUID() }, options: { task_id: crypto.randomUUID() } }),
     );
@@ -158,7 +158,7 @@ test('a result up to the message size limit passes to the next step, and one byt
   await expect(rawMessagesOf(plan, {}, 'x'.repeat(most + 1))).rejects.toThrow("'Failed'");
 });
 
-test("a task's headers list the task ids of the group of chains that follows it, unless the ids exceed the header size limit", () => {
+test('a task that is followed by a group of chains gets their task ids in its headers, unless the ids exceed the header size limit', () => {
   const member = (at: number) => chain(['a', 'b'].map((id) => sig(id, [], { options: { task_id: `${id}${at}` } })));
   const toldOf = (count: number, mostBytes: number): unknown => {
     const plan = planOf(sent(chain([sig('first'), group(times(count, member), { task_id: 'all' })])));
@@ -174,7 +174,7 @@ test("a task's headers list the task ids of the group of chains that follows it,
   expect(toldOf(100, 2_000)).toEqual({ chain: 1, chain_ids: '["all"]' });
 });
 
-test("in a client's canvas, intermediate results are offloaded from Redis above the queue's size threshold, the final result only above 1 MiB", async () => {
+test("in a Celery client's canvas, intermediate results above the queue's size threshold are stored outside Redis, but the final result only above 1 MiB", async () => {
   const messages = await messagesOf(sent(chain([sig('a'), sig('b')])), { valuesAbove: 1_000 });
   expect(messages.map(({ headers }) => headers.get('arpeggio_values_above'))).toEqual(['1000', '1048576']);
 });
@@ -196,7 +196,7 @@ describe('a WorkflowTemplate that a Celery client calls by name', () => {
     expect(JSON.stringify(workflow)).not.toContain('a-secret');
   });
 
-  test('offloads its final result from Redis only above 1 MiB, because the client cannot read offloaded values', async () => {
+  test('stores its final result outside Redis only above 1 MiB, because the client can read results only from Redis', async () => {
     const messages = await messagesOf(called(), { valuesAbove: 1_000 });
     expect(messages.map(({ headers }) => headers.get('arpeggio_values_above'))).toEqual(['1000', '1048576']);
   });
@@ -209,7 +209,7 @@ describe('a WorkflowTemplate that a Celery client calls by name', () => {
   });
 });
 
-test("a `task_id` in a client's canvas that belongs to another Workflow's task is replaced with a warning, and no error is stored under that id", async () => {
+test("a `task_id` in a Celery client's canvas is replaced, with a warning, if it belongs to a task of another Workflow", async () => {
   const id = encodeTaskId({ run48: 'b'.repeat(12), round: 0, step: 1, member: 0, attempt: 0, kind: 'Message' });
   const text = runMessage(chain([sig('a', [], { options: { task_id: id } })]));
   const reading = readCanvas(text, canvasParseContext);

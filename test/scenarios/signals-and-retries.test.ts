@@ -20,7 +20,7 @@ async function shipped(run: ComposedRun): Promise<unknown> {
 }
 
 describe('a signal (external input) for a `wait` step without `keepSignal`', () => {
-  test('cannot be resent for a failed attempt that dropped it, but can be sent for the next attempt during the backoff', async () => {
+  test('is rejected as too late once its attempt of the retried step has failed, but is accepted if it names the next attempt', async () => {
     const run = await ComposedRun.begin({ ...order(), retry });
     await run.signal('paid', 40);
     expect(await run.signal('paid', 40, { pass: 2 })).toMatchObject({ refusal: 'Invalid' });
@@ -43,7 +43,7 @@ describe('a signal (external input) for a `wait` step without `keepSignal`', () 
     expect(whyOf(run)).toMatch(/the signal paid \(pass 1\) that ada sent at \S+ was dropped unused/);
   });
 
-  test('is still reported as dropped by `kubectl arpeggio why` after forty other map items have got their signals', async () => {
+  test('is still reported by `kubectl arpeggio why` as dropped unused in one failed map item, although forty other items got signals later', async () => {
     const run = await ComposedRun.begin({ map: { range: 41, each: { ...order(), retry } } });
     for (let nth = 0; nth <= 40; nth += 1) await run.signal('paid', 40, { item: [nth] });
     await run.fail();
@@ -93,7 +93,7 @@ describe('a signal (external input) for a `wait` step with `keepSignal`', () => 
   );
 
   test.each(['the clean-up', 'the backoff', 'the next attempt'])(
-    'reaches the retried step without naming an attempt number when it is sent during %s',
+    'reaches the retried step, although the sender names no attempt number, when it is sent during %s',
     async (time) => {
       const run = await ComposedRun.begin({ chain: [{ ...keeping, retry, finally: [{ task: 'release' }] }] });
       await run.succeed('reserved');
@@ -118,7 +118,7 @@ describe('a signal (external input) for a `wait` step with `keepSignal`', () => 
     expect(await shipped(run)).toEqual([40]);
   });
 
-  test('is used by only one attempt, whether it carries a value or a rejection', async () => {
+  test('is used by only one attempt of a retried step, whether the sender gave a value or declined', async () => {
     const run = await ComposedRun.begin({ ...keeping, retry });
     await run.signal('paid', undefined, { failure: 'declined' });
     await run.succeed('reserved');
@@ -158,7 +158,7 @@ describe('a signal (external input) for a `wait` step with `keepSignal`', () => 
     expect(await shipped(run)).toEqual([40, 'reserved']);
   });
 
-  test('is not reused after a manual retry if it was a rejection, so the step waits again', async () => {
+  test('is not reused after a manual retry if the sender declined, so the step waits again', async () => {
     const run = await ComposedRun.begin({ wait: 'paid', keepSignal: true });
     await run.signal('paid', undefined, { failure: 'declined' });
     await run.configure({ retryFailed: 1 });

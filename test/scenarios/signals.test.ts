@@ -87,7 +87,7 @@ describe('a `wait` step, which pauses a workflow until an external signal arrive
     expect(run.world.take().args).toEqual([true, 'm1']);
   });
 
-  test('fails and calls its errback if the signal is a rejection', async () => {
+  test('fails and calls its errback if the sender of the signal declines', async () => {
     const run = await ComposedRun.begin({ chain: [{ ...approve, linkError: [{ task: 'told' }] }] });
     await run.signal('ok', undefined, { failure: 'wrong data' });
     await run.world.workAll();

@@ -95,7 +95,7 @@ describe.each([
   { what: 'a deadline', settings: { deadlineMs: 1 }, reason: 'DeadlineExceeded', state: 'Failed' },
 ])('$what ends a workflow run', ({ settings, reason, state }) => {
   test.each(stages)(
-    'and calls its errback and `finally` task, when the run is $stage',
+    "and the run's errback and `finally` task are still called, if the run was $stage",
     async ({ spec, until, settings: given = {}, slots, runs = [] }) => {
       const world = new RunWorld();
       world.slots = slots ?? 1_000;
@@ -117,7 +117,7 @@ describe.each([
     },
   );
 
-  test('without changing its outcome if only callbacks and `finally` tasks are left to run', async () => {
+  test('with its outcome unchanged if its steps have succeeded and only callbacks and `finally` tasks are left to run', async () => {
     const { world, driver } = await begun({ task: 'a', link: [{ task: 'linked' }], finally: [{ task: 'clean' }] });
     await world.succeed(world.take(), 1);
     await configure(world, driver, settings);

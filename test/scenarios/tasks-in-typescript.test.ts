@@ -41,7 +41,7 @@ test('keyword arguments go to the same-named parameters of a TypeScript task, an
 class Timeout extends Error {}
 class ReadTimeout extends Timeout {}
 
-test('`retry.for` also matches subclasses of the exception class that it names, and `retry.when` makes the final decision', async () => {
+test('`retry.for` retries subclasses of the exception class that it names, but only while the `retry.when` condition is true', async () => {
   const fetch_feed = (): never => {
     throw new ReadTimeout('late');
   };

@@ -81,7 +81,7 @@ test.each([
   ['integer', '9007199254740993', 'none'],
   ['float', '1.0', 'none'],
 ])(
-  'a template parameter gets a warning only if the cluster would change its number: type %s, value %s, warning: %s',
+  'a numeric template parameter gets a warning only if Kubernetes would store it as a different number or type: type %s, value %s, warning: %s',
   (type, text, says) => {
     expect(changeOfValue({ name: 'v', type } as Parameter, parseJson(text)) ?? 'none').toContain(says);
   },

@@ -159,7 +159,7 @@ test.each([
   },
 );
 
-test("the workaround that the error suggests for passing a map's item to a template parameter works, and keeps null as null", async () => {
+test("passing a map's item to a template parameter is rejected with a suggested workaround, and that workaround passes the item's values unchanged", async () => {
   const sync =
     '{ parameters: [{ name: days, type: integer, default: 7 }], task: give, immutable: true, args: [{ $parameter: days }] }';
   const step = '{ template: { name: sync, parameters: { days: { $result: item.days } } } }';

@@ -19,7 +19,7 @@ function storeWith({ store }: RunWorld, changes: Partial<RunStore>): RunStore {
 }
 
 describe("a change to a run's state that Redis has not acknowledged", () => {
-  test('is left out of the state that the operator remembers when it stops driving the run', async () => {
+  test('is left out of the in-memory copy of the run that the operator keeps when it stops processing runs', async () => {
     const world = new RunWorld();
     let hangs = false;
     const advance: RunStore['advance'] = (...given) =>

@@ -18,7 +18,7 @@ async function unloaded(count: number) {
   return { world, woken };
 }
 
-test("after Redis is flushed, all waiting runs that were unloaded from the operator's memory are woken once, and not polled afterwards", async () => {
+test('after Redis is flushed, the operator wakes each waiting run that it had unloaded from memory once, and then stops polling those runs', async () => {
   const { world, woken } = await unloaded(30);
   world.store.revert();
   await world.clock.advance(6_000);
@@ -55,7 +55,7 @@ test.each([
   { before: 'its task is due', pools: [], minutes: 59 },
   { before: 'a pool starts a pod ahead', pools: [{ spec: { autoscaling: { startAhead: '20m' } } }], minutes: 39 },
 ])(
-  'a run that was unloaded from memory during a countdown is reloaded a minute before $before, and its task always counts as scheduled',
+  'a run that the operator unloaded from memory during a countdown is reloaded a minute before $before',
   async ({ pools, minutes }) => {
     const run = await ComposedRun.begin(late);
     const scheduled = () => [...(run.engine.scheduled()?.values() ?? [])];
@@ -67,7 +67,7 @@ test.each([
   },
 );
 
-test('the delayed task of a run that was unloaded from memory no longer counts as scheduled once its Workflow is deleted', async () => {
+test("deleting a Workflow removes its delayed task from the operator's count of scheduled tasks, even if the run was unloaded from memory", async () => {
   const { engine, driver } = await ComposedRun.begin(late);
   engine.unload(driver, () => undefined);
   await engine.endOrphan(driver.run.key, []);

@@ -90,7 +90,7 @@ describe('nested chains, groups, chords and maps', () => {
       },
       want: [],
     },
-  ])('return the expected result: $why', async ({ spec, want }) => {
+  ])('return the expected result, and call no errback, when they are nested as $why', async ({ spec, want }) => {
     const { root, stage, stored, names } = await ran(spec);
     expect([root, stage, stored?.result]).toEqual(['Succeeded', 'Ended', want]);
     expect(names).not.toContain('told');

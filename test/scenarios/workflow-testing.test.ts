@@ -62,7 +62,7 @@ describe('the test helper `runWorkflow`', () => {
     noTime(started);
   });
 
-  test('waits at least as long as a countdown or a backoff, whatever the clock shows', async () => {
+  test('never starts a task before its countdown or retry backoff has fully passed, whatever time the wait began at', async () => {
     const flaky = vi.fn().mockRejectedValueOnce(new RangeError('no')).mockResolvedValue('done');
     const nap = async (): Promise<unknown> => (await sleep(7), flaky());
     const step = { immutable: true, countdown: '5s', retry: { backoff: '1s', jitter: false } };
@@ -323,7 +323,7 @@ describe('the test helper `startWorkflow`', () => {
     expect(run.handlers).toMatchObject([{ task: 'tidy', state: 'Succeeded' }]);
   });
 
-  test('records a task call as Stopped after `maxFailures` or a hard time limit, and as Failed after a soft time limit', async () => {
+  test("records a task call as Stopped if its group's failure or a hard time limit ends it, and as Failed after a soft time limit", async () => {
     const group = [
       { task: 'a', timeLimit: '1m', onFailure: 'Continue' },
       { task: 'a', softTimeLimit: '2m' },

@@ -196,7 +196,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await worker.claim(2))).toEqual([`${queue}-after`]);
   });
 
-  test("keeps a task from other workers while it cannot send the task's next step, although RabbitMQ redelivers the message", async () => {
+  test('does not run a redelivered message while another worker has finished that task and is still trying to send the next step', async () => {
     const { queue, transport, open, left } = await place();
     const [worker, other] = [await open('pod-j'), await open('pod-k')];
     await transport.publish([message(queue, 'j1')]);
@@ -208,7 +208,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await other.claim(1)).toEqual([]);
   });
 
-  test('does not mark a message that it has just requeued as its own again in Redis, so another worker can take the message', async () => {
+  test('does not record a message that it is requeueing as still in progress in Redis, so another worker can take the message', async () => {
     const { queue, client, transport, open } = await place();
     const [worker, other] = [await open('pod-l'), await open('pod-m')];
     await transport.publish([message(queue, 'l1')]);
@@ -292,7 +292,7 @@ describe('a worker on RabbitMQ', () => {
     expect(idsOf(await (await open('pod-y')).claim(2))).toEqual(['x2']);
   });
 
-  test('does not run the copy of a message that a Celery worker holds, until that Celery worker dies', async () => {
+  test('does not run a redelivered copy of a message that a Python Celery worker is running, until that Celery worker dies', async () => {
     const { queue, transport, broker, open, left } = await place();
     const launcher = await startLauncher();
     ends.push(() => launcher.stop());

@@ -89,7 +89,7 @@ describe('when Redis loses its record of a RabbitMQ message that a worker is run
     expect(await worker.findLost([tag])).toEqual([tag]);
   });
 
-  test('a task that ends before its message is recorded again keeps its result', async () => {
+  test("the task's result is still stored if the task ends before the worker has recorded the message again", async () => {
     const { worker, delivery, client } = await holderOf('ended');
     await client.flushall();
     const result = { id: 'ended', text: '{"status": "SUCCESS", "result": 1}' };

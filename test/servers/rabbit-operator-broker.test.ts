@@ -29,7 +29,7 @@ async function open() {
   return { broker, client, transport, waiting: async () => (await transport.waiting([queue])).get(queue) };
 }
 
-test('the messages of dead Celery workers are republished once, however many pods are handled at the same time', async () => {
+test("a dead Celery worker's message is republished to RabbitMQ only once, even if the operator cleans up after several pods at once", async () => {
   const { broker, client, waiting } = await open();
   await client.rpush(keys.toRepublish, message(queue, 'a').text);
   await Promise.all(['pod-a', 'pod-b', 'pod-c'].map((podUid) => broker.retire(podUid, 'Stopped')));
@@ -94,7 +94,7 @@ test('a deleted queue is declared again as its TaskQueue specifies', async () =>
   expect(await rabbit.manage('GET', '/queues/VHOST/wished')).toMatchObject({ type: 'quorum' });
 });
 
-test('cancelling succeeds for a message that waits in RabbitMQ, by marking it so that no worker starts it, but not for one that a worker holds', async () => {
+test('cancelling a task is reported as successful if its message still waits in RabbitMQ, but not if a worker already holds the message', async () => {
   const { broker, client, transport } = await open();
   await transport.publish([message(queue, 'waits')]);
   await client.hset(keys.unacked, 'tag', `[${message(queue, 'runs').text}, "", "${queue}"]`);

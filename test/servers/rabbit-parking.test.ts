@@ -216,7 +216,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     },
   );
 
-  test('a periodic task that was sent twice, and a redelivered message with a future eta, are each kept only once', async () => {
+  test('a periodic task that beat sent twice is stored in Redis only once, and so is a redelivered message with a future eta', async () => {
     const { queue, broker, publish, textOf, tendUntil, parkUnacknowledged } = await lab();
     await publish([textOf('a1', { eta: '2100-01-01T00:00:00+00:00' })]);
     await parkUnacknowledged(1);
@@ -305,7 +305,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     expect(idsOf((await client.lrange(keys.list(queue), 0, -1)).map((each) => ({ text: each })))).toBe('a1');
   });
 
-  test('a running task continues if Redis has lost the record of its message, but not if the message was requeued', async () => {
+  test("a worker still owns a running task's message if Redis has lost its record, but not if the operator has requeued the message", async () => {
     const { broker, client, keys, send, tendUntil, worker } = await lab();
     await send('a1');
     await tendUntil({ parked: 1 });
@@ -317,7 +317,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     expect(await one.findLost(tags)).toEqual(tags);
   });
 
-  test('a deduplicated call returns to RabbitMQ as it was sent, however large the result that it was to share', async () => {
+  test("a duplicate call that was waiting for another call's large result returns to RabbitMQ as an ordinary message when deduplication is turned off", async () => {
     const { queue, broker, transport, send, tendUntil, setRule, worker } = await lab({ unique: { demo: {} } });
     await send('a1 a2');
     await tendUntil({ parked: 2, merged: 1 });
@@ -335,7 +335,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     expect([idsOf(got), got[0]?.text.includes(mergedHeader)]).toEqual(['a2', false]);
   });
 
-  test('the operator asks for a worker to move the messages if its own account may not read the queue', async () => {
+  test("a worker moves the messages to Redis instead of the operator if the operator's RabbitMQ account may not read the queue", async () => {
     const user = `${rabbit.address.vhost}-blind`;
     await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
     ends.push(() => rabbit.manage('DELETE', `/users/${user}`));

@@ -154,7 +154,7 @@ test("a worker gets nothing from a single-active-consumer classic queue while on
   ).toEqual(['a', 'b']);
 });
 
-test('a worker that stops renewing its single-active-consumer lock keeps the lock until its liveness key in Redis is gone', async () => {
+test("a standby worker takes over a single-active-consumer queue from a blocked worker only when that worker's liveness key in Redis is gone", async () => {
   const { worker, send, queue, client, keys } = await lab('classic');
   await client.set(keys.activeWorker(queue), 'blocked.1', 'EX', 600);
   await client.hset(keys.lease('blocked.1'), 'pod', 'blocked');
@@ -172,7 +172,7 @@ async function expectRenewal(client: ReturnType<typeof redis.client>, lock: stri
   expect(await client.get(lock)).toBe(holder.incarnation);
 }
 
-test('a worker keeps its single-active-consumer lock although it may not read another queue', async () => {
+test('a worker stays the active consumer of a single-active-consumer queue although RabbitMQ denies it access to another queue', async () => {
   const { worker, send, queue, wished, client, keys } = await lab('classic');
   const user = `${rabbit.address.vhost}-narrow`;
   await rabbit.manage('PUT', `/users/${user}`, { password: user, tags: '' });
@@ -186,7 +186,7 @@ test('a worker keeps its single-active-consumer lock although it may not read an
   expect(idsOf(await take(only, 1))).toBe('a');
 });
 
-test('a worker that cannot connect leaves its single-active-consumer lock to another worker', async () => {
+test('a worker that cannot connect to RabbitMQ does not keep another worker from becoming the single active consumer of a queue', async () => {
   const { worker, send } = await lab('classic');
   const lockedOut = await worker('locked-out', undefined, {
     ...rabbit.address,
@@ -198,7 +198,7 @@ test('a worker that cannot connect leaves its single-active-consumer lock to ano
 });
 
 test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
-  'a worker that %s keeps its single-active-consumer lock only while it has a message of that queue',
+  "a worker that %s stays a queue's single active consumer only until it has finished its running task from that queue",
   async (how) => {
     const { worker, send, queue, wished, broker, client, keys } = await lab('classic');
     const plain = `${queue}-plain`;
@@ -231,7 +231,7 @@ test.each(['classic', 'quorum'] as const)(
   },
 );
 
-test('a queue is probed twice a minute for single-active-consumer mode, and keeps that mode while RabbitMQ confirms it or does not answer', async () => {
+test('a queue is probed every 30 seconds, and is treated as single-active-consumer until RabbitMQ answers that it no longer is', async () => {
   const refusesGet = vi.fn<() => Promise<boolean>>();
   refusesGet.mockResolvedValueOnce(true).mockRejectedValueOnce(new Error('away')).mockResolvedValue(false);
   const queues = new SingleActiveQueues(refusesGet);

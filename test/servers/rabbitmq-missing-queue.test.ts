@@ -49,7 +49,7 @@ test('binding a RabbitMQ queue uses an existing exchange unchanged, and one reje
   expect(await sourcesOf('q')).toEqual(['older b']);
 });
 
-test('a missing queue does not block the messages that dead workers left for other queues', async () => {
+test("dead workers' messages are republished to existing RabbitMQ queues even if other such messages are addressed to a missing queue", async () => {
   const keys = new BrokerKeys('books:');
   const client = redis.client();
   const lost = Array.from({ length: 100 }, (_each, index) => message('missing', `${index}`));

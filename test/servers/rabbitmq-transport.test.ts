@@ -296,7 +296,7 @@ describe.each(rabbitReleases)('the AMQP transport on RabbitMQ %s', (release) => 
     expect(new Set(seen.map(({ text }) => text)).size).toBe(1);
   });
 
-  test('treats an existing classic queue as matching a TaskQueue without a type, and names any queue argument that differs', async () => {
+  test('finds no mismatch between an existing classic queue and a TaskQueue without a type, but reports a queue argument that differs', async () => {
     const wish = { arguments: { 'x-dead-letter-exchange': 'failed' } };
     const queue = await queueWith([], { type: 'classic', ...wish });
     expect(await rabbit.manage('GET', `/queues/VHOST/${queue}`)).toMatchObject({

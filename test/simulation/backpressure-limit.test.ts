@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { KnownSlots } from '../../tools/simulation/oracle/pools/known-slots.ts';
 import { maxWaiting } from '../../tools/simulation/oracle/runs/backpressure-limit.ts';
 
-describe("the simulation checker's range for the worker capacity that the operator may have seen", () => {
+describe("the minimum and maximum worker capacity, as tracked by the simulation's invariant checker,", () => {
   const known = new KnownSlots();
   known.recordReady(1_000, 6);
   known.recordReported(1_200, 18);
@@ -15,11 +15,11 @@ describe("the simulation checker's range for the worker capacity that the operat
     { sinceMs: 1_100, range: { min: 0, max: 18 }, why: 'an earlier count that was still valid is included' },
     { sinceMs: 1_750, range: { min: 0, max: 12 }, why: 'a count that had been replaced is excluded' },
     { sinceMs: 1_900, range: { min: 0, max: 0 }, why: 'none once the last pod was gone by then' },
-  ])('is $range for the period since $sinceMs ms: $why', ({ sinceMs, range }) => {
+  ])('are $range over the period since $sinceMs ms: $why', ({ sinceMs, range }) => {
     expect(known.since(sinceMs)).toEqual(range);
   });
 
-  test('excludes zero if some workers were ready all the time', () => {
+  test('are both above zero if some workers were ready during the whole period', () => {
     const steady = new KnownSlots();
     steady.recordReady(1_000, 3);
     expect(steady.since(2_000)).toEqual({ min: 3, max: 3 });
@@ -35,7 +35,7 @@ test.each([
   { min: 2, max: 2, recentClaims: 0, may: 2 * 2 + 16 + 1 + 3, why: 'few slots have been known for a long time' },
   { min: 2, max: 2, recentClaims: 50, may: 50 + 1 + 3, why: 'workers have recently claimed many messages' },
 ])(
-  "the simulation's backpressure check lets three runs have at most $may queued messages when $why",
+  "the simulation's invariant checker allows three workflow runs at most $may queued messages in total when $why",
   ({ min, max, recentClaims, handedBack = 0, may }) => {
     expect(maxWaiting({ slots: { min, max }, recentClaims, handedBack, runs: 3 })).toBe(may);
   },

@@ -61,29 +61,32 @@ const cases = scenarios.flatMap((scenario) => places.map((place) => ({ ...scenar
 /** In random worlds a crash comes with other faults. By itself it gives no reason for these. */
 const needsMoreThanCrash = ['WithdrawnTooLate', 'WritesAfterFault', 'UnevenAfterFault'] as const;
 
-describe('in simulation, every invariant holds whichever call the operator crashes at', () => {
-  test.each(cases)('$name (broker on a separate server: $isElsewhere)', async ({ canvas, isElsewhere }) => {
-    const options = smallWorld(canvas, { isElsewhere });
-    const effects = await countOperatorCalls(1, options);
-    expect(effects).toBeGreaterThan(10);
-    for (let effect = 1; effect <= effects; effect += 1) {
-      for (const when of ['Before', 'After'] as const) {
-        const { violation, findings } = await runWithCrash(1, { effect, when }, options);
-        expect(violation === undefined ? '' : `crash ${when} call ${effect}: ${violation}`).toBe('');
-        expect(
-          needsMoreThanCrash.filter((name) => findings.uses.has(name)),
-          `${when} ${effect}`,
-        ).toEqual([]);
+describe('in simulation, with an operator crash before or after each of its calls in turn,', () => {
+  test.each(cases)(
+    'every invariant holds for $name (broker on a separate server: $isElsewhere)',
+    async ({ canvas, isElsewhere }) => {
+      const options = smallWorld(canvas, { isElsewhere });
+      const effects = await countOperatorCalls(1, options);
+      expect(effects).toBeGreaterThan(10);
+      for (let effect = 1; effect <= effects; effect += 1) {
+        for (const when of ['Before', 'After'] as const) {
+          const { violation, findings } = await runWithCrash(1, { effect, when }, options);
+          expect(violation === undefined ? '' : `crash ${when} call ${effect}: ${violation}`).toBe('');
+          expect(
+            needsMoreThanCrash.filter((name) => findings.uses.has(name)),
+            `${when} ${effect}`,
+          ).toEqual([]);
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 describe.runIf(isFullRun)(
-  'in simulation, every invariant holds in every interleaving with at most two preemptions',
+  'in simulation, under every ordering of concurrent operations with at most two preemptions,',
   () => {
     // The cluster suite shares the cores. A world that hangs fails long before this timeout (`world-threads.ts`).
-    test.each(scenarios)('for the workflow: $name', { timeout: 900_000 }, async ({ canvas }) => {
+    test.each(scenarios)('every invariant holds for $name', { timeout: 900_000 }, async ({ canvas }) => {
       const { orders, violations } = await tryAllInterleavings(canvas);
       expect(violations).toEqual([]);
       expect(orders).toBeGreaterThan(100);

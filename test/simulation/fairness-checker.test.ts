@@ -33,12 +33,12 @@ test.each([
   { why: 'reach workers', failure: 'ValueError', afterMs: 1 },
   { why: 'hold places in the queue until they expire', failure: 'Expired', afterMs: 100 },
 ])(
-  "the simulation's fairness checker reports a violation when a run whose tasks $why gets far ahead of a waiting run",
+  'the simulation reports unfair scheduling when a run whose tasks $why sends far more messages than another run that is waiting',
   ({ failure, afterMs }) => {
     expect(() => sendHundred(failure, afterMs)).toThrow('sending is 73 messages ahead of waiting');
   },
 );
 
-test("the simulation's fairness checker does not count messages that expire as soon as they are sent against their run", () => {
+test('the simulation does not report unfair scheduling for a run that sends many messages if those messages expire immediately', () => {
   expect(() => sendHundred('Expired', 1)).not.toThrow();
 });

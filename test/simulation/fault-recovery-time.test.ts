@@ -20,7 +20,7 @@ test.for([
   ['RedisOutage', 45],
   ['ApiOutage', 90],
 ] as const)(
-  "the simulation's invariant checker allows time to recover from an outage: after a %s from 10 s to 30 s, until %i s",
+  'the simulation gives the operator time to recover from an outage: a %s from 10 s to 30 s excuses delays until %i s',
   ([kind, lastSeconds]) => {
     const lasts = (seconds: number): boolean => after([[kind, 10, 20]], seconds).isActive(operatorAffectingFaults);
     expect([9, 10, lastSeconds, lastSeconds + 0.001].map(lasts)).toEqual([false, true, true, false]);
@@ -46,7 +46,7 @@ test.for([
   [43, 41],
   [110, 98],
 ] as const)(
-  "the simulation's checker allows for faults that delay notifications: at %i s, only those sent before %i s must have arrived",
+  "the simulation's invariant checker excuses notifications that faults have delayed: at %i s, it requires only those sent before %i s",
   ([nowSeconds, seconds]) => {
     const struck = twoAndOne.filter(([, fromSeconds]) => fromSeconds <= nowSeconds);
     expect(after(struck, nowSeconds).deliveredUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);

@@ -10,7 +10,7 @@ test('the simulation reports a broken invariant as a violation unless a document
   expect(() => new Findings().assert('P32', false, why, { QueueFull: false })).toThrow('P32: it is late');
 });
 
-test('the simulation counts a documented exception only when it excuses a broken invariant, and an excusable invariant does not count as checked', () => {
+test("the simulation's coverage report counts an invariant as tested only when no documented exception to that invariant could have applied", () => {
   const findings = new Findings();
   findings.assert('P32', true, why, { QueueFull: true });
   findings.assert('P32', false, why, { Suspended: false, MaxParallel: true, QueueFull: true });

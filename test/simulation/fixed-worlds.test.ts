@@ -15,7 +15,7 @@ const worlds = [
 ] as const;
 
 test.for(worlds)(
-  'the documented invariant exception %s, which the standard simulation seeds never use, is needed in some other simulated cluster',
+  "the documented exception %s to the simulation's invariants is really needed: at least one specially configured simulated cluster triggers it",
   async ([allowance, options]) => {
     let isUsed = false;
     for (let seed = 1; seed <= 60 && !isUsed; seed += 1) {
@@ -27,7 +27,7 @@ test.for(worlds)(
   },
 );
 
-test("in simulation, a pool's `idleTimeout` restarts after a task that came and went while a write of the pool's status was pending", async () => {
+test("in simulation, a short task resets a WorkerPool's idle timer even if it runs while the operator's write of the pool's status is pending", async () => {
   const { violation, struck } = await runSeed(282, {
     pools: true,
     swarm: (drawn) => ({ ...drawn, size: { ...drawn.size, timers: 0.7 } }),

@@ -62,7 +62,7 @@ describe('the workflow engine, in simulated clusters with random faults,', () =>
     expect(excused['BatchesNoted']).toBeGreaterThan(0);
   });
 
-  test('is tested with a coverage check that lists the faults and events that never occurred', () => {
+  test('has a coverage report that lists the kinds of faults and events that no simulation produced', () => {
     expect(findUncovered({}, {})).toContain('RedisWiped');
     expect(findUncovered({}, {})).toContain('Published × Running');
     expect(findUncovered({ RedisWiped: 1 }, { 'Published × Running': 3 })).not.toContain('RedisWiped');

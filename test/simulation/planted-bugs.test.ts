@@ -33,14 +33,17 @@ async function expectHealthy(bug: string, lastSeed: number): Promise<void> {
 }
 
 describe('the simulation detects a bug that is injected on purpose', () => {
-  test.each(bugs)('$name is found within $within seeds: $what', async ({ name, within }) => {
-    // The first seed finds most bugs, and a second thread would run one more for nothing.
-    const { failures } = await runSeeds({ from: 1, count: within, bug: name, endsAtFailure: true, threads: 1 });
-    const [first] = failures;
-    expect(first, 'no seed found it').toBeDefined();
-    // A promise was broken; an engine that only fell over would prove nothing about the oracle.
-    expect(first?.violation).toMatch(/^P\d+: /);
-    // The same worlds without the bug keep every promise: it was the bug that was found.
-    await expectHealthy(name, first?.seed ?? 1);
-  });
+  test.each(bugs)(
+    'the bug $name causes an invariant violation within $within random seeds: $what',
+    async ({ name, within }) => {
+      // The first seed finds most bugs, and a second thread would run one more for nothing.
+      const { failures } = await runSeeds({ from: 1, count: within, bug: name, endsAtFailure: true, threads: 1 });
+      const [first] = failures;
+      expect(first, 'no seed found it').toBeDefined();
+      // A promise was broken; an engine that only fell over would prove nothing about the oracle.
+      expect(first?.violation).toMatch(/^P\d+: /);
+      // The same worlds without the bug keep every promise: it was the bug that was found.
+      await expectHealthy(name, first?.seed ?? 1);
+    },
+  );
 });

@@ -48,7 +48,7 @@ function follow(
   });
 }
 
-test('a deduplicated task call records which call it was merged into, and counts in neither failure nor duration statistics', () => {
+test('the task history records which call a duplicate task call was merged into, and leaves the duplicate out of failure and duration statistics', () => {
   const note = { ...returned, attempt: 'Raised', error: 'Boom()', mergedInto: 'first' };
   const { ended, worker } = follow({ notes: decodeEventBatch(JSON.stringify({ notes: [note] }))?.notes ?? [] });
   expect(unpackAttempts(packAttempts(ended))).toMatchObject([{ state: 'Merged', mergedInto: 'first' }]);
@@ -75,12 +75,15 @@ describe('in the task history, an attempt that a worker has started', () => {
     ['has an unknown end if a snapshot omits it', [{ running: [] }], ['Unknown'], 0],
     ['is not ended by a snapshot from the moment in which it began', [{ running: [], atMs: 1_100 }], [], 1],
     ['is lost if its worker starts again', [{ startedAtMs: 9_000, serial: 1 }], ['Lost'], 0],
-  ])("follows the worker's later reports: it %s", (_, later, states, running) => {
-    const { ended, worker } = follow({ notes: [begun] }, ...later);
-    expect([ended.map(({ state }) => state), worker.running.length]).toEqual([states, running]);
-  });
+  ])(
+    "gets its state (running, succeeded, lost or unknown) from that worker's later reports: the attempt %s",
+    (_, later, states, running) => {
+      const { ended, worker } = follow({ notes: [begun] }, ...later);
+      expect([ended.map(({ state }) => state), worker.running.length]).toEqual([states, running]);
+    },
+  );
 
-  test("has its queue wait measured from its eta, or else estimated from the queue's length", () => {
+  test('has a queue wait time that is measured from its eta, or is estimated if the task has no eta', () => {
     expect(follow({ notes: [{ ...returned, dueAtMs: 400 }, returned] }).ended).toMatchObject([
       { waitedMs: 600, isWaitEstimated: false },
       { waitedMs: 70, isWaitEstimated: true },
@@ -100,9 +103,12 @@ describe('in the task history, an attempt that a worker has started', () => {
     ['counts as running while leases are unknown', { isBusy: undefined }, 0],
     ['counts as running if the operator was not listening', { listeningSinceMs: nowMs + 1 }, 0],
     ['is lost at once with its pod', { hasPod: false, nowMs }, 1],
-  ])('is judged running or lost when its worker stops reporting: it %s', (_, signs, lost) => {
-    expect(judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, ...signs })?.ended ?? []).toHaveLength(lost);
-  });
+  ])(
+    'is shown as lost after its worker goes silent, unless there is a sign that it still runs: the attempt %s',
+    (_, signs, lost) => {
+      expect(judgeLiveness(follow({ notes: [begun] }).worker, { ...silent, ...signs })?.ended ?? []).toHaveLength(lost);
+    },
+  );
 
   const causeOf = (startedAtMs: number): string => `the end of worker ${startedAtMs}`;
   test("is reported as lost with the cause of its own worker's death", () => {
@@ -222,20 +228,23 @@ describe("the comparison of a task's duration between versions of its WorkerPool
     ],
     ['skips a release that was soon replaced', [...old, ...runs('brief', 9, [5 * hourMs]), ...next], 3],
     ['does not compare two pools', [...old, ...runs('new', 300, [3, 2, 1], 'gpu')], undefined],
-  ])('gives a ratio only for comparable versions: it %s', (_, attempts, ratio) => {
-    const releases = [...withAttempts(undefined, attempts).releases];
-    const facts = {
-      namespace: 'ml',
-      task: 't',
-      steps: new Map(),
-      releases,
-      running: 0,
-      lastAtMs: 0,
-      recordedSinceMs: 0,
-    };
-    const shown = showSummary(facts, { first: { stepMs: hourMs, startMs: 0 }, nowMs, withSeries: false });
-    expect(shown.sinceRelease?.runRatio).toBe(ratio);
-  });
+  ])(
+    'gives the ratio of new to old duration only if both versions ran the task often enough: the ratio %s',
+    (_, attempts, ratio) => {
+      const releases = [...withAttempts(undefined, attempts).releases];
+      const facts = {
+        namespace: 'ml',
+        task: 't',
+        steps: new Map(),
+        releases,
+        running: 0,
+        lastAtMs: 0,
+        recordedSinceMs: 0,
+      };
+      const shown = showSummary(facts, { first: { stepMs: hourMs, startMs: 0 }, nowMs, withSeries: false });
+      expect(shown.sinceRelease?.runRatio).toBe(ratio);
+    },
+  );
 });
 
 test('percentiles of task durations are accurate to within 10 percent', () => {
@@ -272,12 +281,12 @@ describe('the estimate of how long a task waited in its queue', () => {
     expect(waits.waitedMs(7_010)).toBeGreaterThan(2_500);
   });
 
-  test("does not charge a worker's cold start to a second task that arrives just afterwards", () => {
+  test('is short for a task that arrived just after a slow worker start, although the task before it waited for that start', () => {
     const waits = waitsAfter([[0, 0], ...Array.from({ length: 37 }, () => [1, 0] as const), [0, 2]]);
     expect([37_900, 37_950].map((atMs) => waits.waitedMs(atMs))).toEqual([36_900, 200]);
   });
 
-  test('differs for tasks that arrived one by one and start together', () => {
+  test('is longer for the task that arrived first, when two tasks arrived at different times and start together', () => {
     const depths = [0, 1, 1, 1, 1, 1, 2, 2, 2, 2].map((waiting) => [waiting, 0] as const);
     const waits = waitsAfter(depths);
     expect(waits.waitedMs(10_000)).toBe(9_000);

@@ -11,7 +11,7 @@ const noted = (id: string, error = 'E()'): ReportedAttempt => ({
   traceback: 'at t',
 });
 
-test('an idle worker writes no task events, and a worker with long-running tasks writes only a periodic list of them', () => {
+test('an idle worker writes no task events, and a worker with long-running tasks writes only a periodic list of its running tasks', () => {
   const [batches, running] = [new AttemptEventBatcher(writer), new Map([[1, noted('a')]])];
   expect(batches.make([], running, 1)).toEqual([]);
   expect(batches.make([], new Map(), eventTimes.snapshotIntervalMs)).toEqual([]);

@@ -150,7 +150,7 @@ test.for<readonly [string, readonly EndedAttempt[], string, string]>([
   },
 );
 
-test('a Celery-run canvas is found in the task history by any of its task ids, and a single task with retries is not taken for a canvas', () => {
+test('a canvas that Celery runs without the operator is found in the task history by any of its task ids, but a lone retried task is not', () => {
   const records = attempts(
     ['a', 'Running', header],
     ['plain', 'Retried'],
@@ -164,7 +164,7 @@ test('a Celery-run canvas is found in the task history by any of its task ids, a
   );
 });
 
-test('a Celery-run canvas whose older attempts were dropped from the task history is reported as incomplete, with no step shown as pending', () => {
+test('a canvas that Celery runs without the operator is reported as incomplete if its older attempts were dropped from the task history', () => {
   const records = attempts(['b', 'Retried', { parentId: 'a', next: [step('c')] }]);
   expect(jobOf(records, 'c')?.gaps).toEqual([expect.stringMatching(/^no attempt is recorded for at least 1 of/)]);
   const cut = jobOf(records, 'c', 2_000);
@@ -174,7 +174,7 @@ test('a Celery-run canvas whose older attempts were dropped from the task histor
   expect([cut?.state, sketchOf(cut)]).toEqual(['Unknown', 'b:Unknown > c:Unknown']);
 });
 
-test('while queued messages cannot be read, a Celery-run group has an unknown state, but a chord whose body has succeeded counts as succeeded', () => {
+test('if queued messages cannot be read, the task history shows a plain Celery group as Unknown, but a chord whose body succeeded as Succeeded', () => {
   const group = attempts(['a', 'Succeeded', { group: 'g', groupIndex: 0 }]);
   expect([jobOf(group, 'g')?.state, jobOf(group, 'g', 0, { hasUnseenMessages: true })?.state]).toEqual([
     'Succeeded',
@@ -191,7 +191,7 @@ test('two Celery chains that end in the same task id are shown as one canvas, wi
   ]);
 });
 
-test('a Celery-run canvas with more than 30,000 steps is shown truncated, with a note that it is too large', () => {
+test('a canvas of more than 30,000 steps that Celery runs without the operator is shown truncated, with a note that it is too large', () => {
   const members = Array.from({ length: 2_000 }, (_, member) => {
     const next = Array.from({ length: 19 }, (_each, nth) => step(`${member}.${nth}`));
     return [`${member}`, 'Running', { next, group: 'g' }] as const;
@@ -221,7 +221,7 @@ test('a chord of 10,000 tasks fits into the task history, and its one failed tas
   expect(job?.elements.filter(({ taskId }) => taskId === uuid(9_000))).toMatchObject([{ state: 'Failed' }]);
 });
 
-test('tasks that each sent the next are found as one canvas, even when they are spread over many entries of the task history', () => {
+test('a series of tasks in which each task sent the next is shown as one canvas, even if it spans many entries of the task history', () => {
   const calls = Array.from(
     { length: 20 },
     (_, nth) => [`t"${nth + 1}`, 'Succeeded', { parentId: `t"${nth}` }] as const,
@@ -258,7 +258,7 @@ test("malformed or oversized canvas links (group, next step) in a worker's task 
   expect(links.next).toHaveLength(200);
 });
 
-test('a requeued task of a Celery-run canvas whose message is in no queue is reported as possibly dropped, not as waiting', () => {
+test('a requeued task of a plain Celery canvas is reported as possibly dropped, not as waiting, if its message is in no queue', () => {
   const records = attempts(['a', 'Requeued', { next: [step('b')] }]);
   const later = { nowMs: 60_000, mayDropWaiting: true };
   expect(jobOf(records, 'b')).toMatchObject({ state: 'Waiting', gaps: [] });
@@ -273,7 +273,7 @@ test('a requeued task of a Celery-run canvas whose message is in no queue is rep
   expect(behindBacklog?.gaps.join()).toMatch(/among the messages that were not read, RabbitMQ may have dropped it/);
 });
 
-test('a task of a Celery-run canvas that waits for its retry countdown is not reported as missing', () => {
+test('a task of a plain Celery canvas is not reported as missing while it waits for its retry countdown', () => {
   const records = attempts(['a', 'Retried', { next: [step('b')], untilMs: 600_000 }]);
   expect(jobOf(records, 'b', 0, { nowMs: 60_000 })).toMatchObject({ state: 'Waiting', gaps: [] });
 });
@@ -284,7 +284,7 @@ test.each([
   ['Rejected', 'has stopped'],
   ['Ignored', 'will never end'],
 ] as const)(
-  'the explanation for a Celery-run chord says why its body cannot run: after a header task is %s, the chord %s',
+  'the status message of a plain Celery chord says why its body cannot run: after a header task is %s, the chord %s',
   (state, text) => {
     const job = jobOf(attempts(['a', state, { group: 'g', next: [step('body')] }]), 'body');
     expect(job?.message).toContain(`the job ${text}: body body cannot run`);

@@ -36,7 +36,10 @@ describe("extracting the JSON text of one key's value", () => {
     { why: 'is undefined for an array', text: '["a"]', key: 'a', want: undefined },
     { why: 'is undefined when the text is cut off', text: '{"a": {"b": 1}', key: 'c', want: undefined },
     { why: 'is undefined for empty text', text: '', key: 'a', want: undefined },
-  ])('gives exactly that text, or undefined: it $why', ({ text, key, want }) => expect(cut(text, key)).toBe(want));
+  ])(
+    'returns the value exactly as it was written, or undefined if there is none: the extraction $why',
+    ({ text, key, want }) => expect(cut(text, key)).toBe(want),
+  );
 });
 
 describe('the helpers that work on raw JSON text', () => {

@@ -128,7 +128,9 @@ describe('the workflow compiler', () => {
       spec: { group: [t('a')], link: [t('l')], linkError: [t('e')], finally: [t('f')] },
       want: ['0 from nothing', '1 from nothing', '2 from 0', '3 from the failure of 0', '4 from nothing'],
     },
-  ])('gives each step the right input: it passes $why', ({ spec, want }) => expect(inputs(spec)).toEqual(want));
+  ])("determines where each step's input comes from: the compiled workflow passes $why", ({ spec, want }) =>
+    expect(inputs(spec)).toEqual(want),
+  );
 });
 
 describe("a compiled workflow keeps a task's result only if something needs it", () => {
@@ -167,7 +169,7 @@ describe("a compiled workflow keeps a task's result only if something needs it",
       spec: { chain: [t('a', { link: [t('l', si)], linkError: [t('e')] }), t('z', si)], finally: [t('f')] },
       want: ['z'],
     },
-  ])('the result is kept $why', ({ spec, want }) => {
+  ])("a task's result is kept $why", ({ spec, want }) => {
     const kept = plan(spec).steps.flatMap((step) => (step.kind === 'Task' && step.isValueNeeded ? [step.task] : []));
     expect(kept).toEqual(want);
   });

@@ -7,7 +7,7 @@ import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 const planOfSpec = (spec: unknown) => planOf(normalise(parseJson(JSON.stringify(spec)) as WorkflowSpec));
 
 describe('a map in a compiled workflow', () => {
-  test("is numbered before the steps and errbacks that run for each item, and the workflow's own callbacks come last", () => {
+  test("gets a lower step index than the steps and errbacks that run for each item, and the workflow's own callbacks get the last indexes", () => {
     const spec = {
       chain: [
         { map: { each: { chain: [{ task: 'a', linkError: [{ task: 'ea' }] }, { task: 'b' }] }, over: [1] } },
@@ -31,7 +31,7 @@ describe('a map in a compiled workflow', () => {
     expect(plan.steps[5]).toMatchObject({ input: { from: 'Step', step: 3 } });
   });
 
-  test('gets a separate child step for a single task, so that maps of a task and of a chain are numbered alike', () => {
+  test('gets a child step even if it runs only a single task for each item, just as a map of a chain does', () => {
     const plan = planOfSpec({ map: { task: 'a', args: [1], queue: 'q', over: [1, 2] } });
     expect(plan.steps).toMatchObject([
       { kind: 'Map', each: 1, width: 1 },
@@ -46,13 +46,13 @@ describe('a map in a compiled workflow', () => {
       map: { task: 'm', over: [1] },
       want: false,
     },
-  ])('depends on the previous step only for its list: it $why', ({ map, want }) => {
+  ])("uses the previous step's result only as its list of items: the map $why", ({ map, want }) => {
     expect(planOfSpec({ chain: [{ task: 'a' }, { map }] }).steps[1]?.isValueNeeded).toBe(want);
   });
 });
 
 describe('compiling references to the results of earlier steps', () => {
-  test("marks the referenced group's result as needed, along with the results of its tasks", () => {
+  test("makes the run keep the result of a referenced group, and the results of that group's tasks", () => {
     const spec = {
       chain: [
         { group: [{ task: 'a' }, { task: 'b' }], name: 'both' },

@@ -48,7 +48,7 @@ describe('a Celery remote control request', () => {
     });
   });
 
-  test('that Arpeggio encodes is decoded unchanged', () => {
+  test("survives a round trip through Arpeggio's encoder and decoder unchanged", () => {
     const request = revokeRequest(['a', 'b']);
     expect(decodeControlRequest(encodeControlRequest(request, 'tag'))).toEqual({ ok: true, value: request });
   });

@@ -6,7 +6,7 @@ import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
 
 const reference = referenceText({ url: `s3://results/run/${'0'.repeat(64)}`, bytes: 5 });
 
-test("a queued message whose large argument is stored outside the broker is listed under its real task name, not the wrapper's", () => {
+test('a queued task whose large argument is stored outside the broker is listed under its own name, although it is sent as a wrapper task', () => {
   const argsText = `[${toRunStateText(reference, true)}]` as JsonText;
   const draft = { id: 'a', task: 'train', argsText, kwargsText: '{}' as JsonText, queue: 'gpu', deliveryTag: 'tag' };
   const text = encodeTaskMessage(withMarkedValues(draft));
@@ -14,7 +14,7 @@ test("a queued message whose large argument is stored outside the broker is list
   expect(messageFactsOf({ text, isCut: false }, { maxCharacters: 1_000 })).toMatchObject({ task: 'train' });
 });
 
-test('a task result that merely looks like a reference to an externally stored value stays plain data, unless its worker marks it as a reference', () => {
+test('a task result that looks like a reference to an externally stored value is treated as plain data unless the worker flagged it as a reference', () => {
   const kept = toRunStateText(reference, true);
   expect(JSON.parse(kept)).toEqual(JSON.parse(reference));
   for (const text of [reference, kept, `[${kept}]` as JsonText]) {

@@ -13,7 +13,7 @@ test.each([
   ['a default that an upgrade adds keeps', { digest: 'b' }, false],
   ['a recreated Deployment keeps', { restartedAt: '' }, false],
 ])(
-  'Celery remote control commands stay in effect for a WorkerPool until it is replaced, edited or restarted: %s them',
+  'a WorkerPool remembers Celery remote control commands until the pool is replaced, edited or restarted: %s the commands',
   (_what, change, ends) => {
     const before = { uid: 'uid', generation: 1, digest: 'a', restartedAt: 'monday' };
     expect(endsCommands(formatRevision(before), formatRevision({ ...before, ...change }))).toBe(ends);
@@ -26,7 +26,7 @@ test.each([
   ['cancel_consumer', { queue: 5 }],
   ['shutdown', { queue: 'celery' }],
 ])(
-  "a remote control command that is invalid or not lasting is not replayed to a WorkerPool's later pods: %s with %j",
+  'a WorkerPool does not replay a Celery remote control command to new pods if it is invalid or one-off, like shutdown: %s with %j',
   (method, args) => {
     expect(poolCommandOf({ ...revokeRequest([]), method, arguments: args })).toBeUndefined();
   },
@@ -47,7 +47,7 @@ test.each([
   ],
   ['that was never reconciled is silent', {}, false],
 ])(
-  'a WorkerPool without workers answers Celery remote control only if it could start a pod: a pool %s',
+  'a WorkerPool that is scaled to zero answers Celery remote control requests only if it could start a pod: a pool %s',
   (_what, status, answers) => {
     expect(
       canWake({ metadata: { name: 'shop', namespace: 'shop' }, spec: { autoscaling: {} }, status } as WorkerPool),

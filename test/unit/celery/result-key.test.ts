@@ -10,7 +10,7 @@ test.each([
   { prefix: 'team-', places: ['team-', 'team-_', ''] },
   { prefix: 'team.', places: ['team.', 'team._', ''] },
 ])(
-  'Celery results are looked up under every key prefix that a configured prefix may produce: "$prefix" gives $places',
+  'Celery results are looked up under the configured key prefix, its variant with an underscore, and no prefix: "$prefix" gives $places',
   ({ prefix, places }) => {
     expect(resultKeyPrefixesOf(prefix)).toEqual(places);
   },

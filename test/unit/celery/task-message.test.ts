@@ -132,7 +132,7 @@ test.for([
   { argsText: '[1]', chain: ['{"task":"a"}', '{"task":"b"}'] },
   { argsText: '[1,{"callbacks":null,"errbacks":null,"chain":[2],"chord":null}]', chain: ['{"task":"a"}'] },
 ])(
-  "the chain embedded in a task message is decoded separately from the task's arguments, even look-alike ones: $argsText",
+  "a task message's embedded chain is decoded correctly even if the task's arguments look like an embedded chain: $argsText",
   ({ argsText, chain }) => {
     const embed = { callbacks: [], errbacks: [], chain, chord: undefined };
     const draft = { id: 'a', task: 'add', queue: 'q', deliveryTag: 't', argsText, kwargsText: '{}', embed };

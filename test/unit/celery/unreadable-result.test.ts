@@ -37,6 +37,6 @@ describe('a Celery result in a format that Arpeggio cannot read', () => {
     expect(ended).toEqual(['SUCCESS', 'FAILURE', 'REVOKED']);
   });
 
-  test("is treated as the task's final result if not even its state can be seen", () =>
+  test('is assumed to mean that the task has ended if even its state cannot be read', () =>
     expect(isFinalResult(compressed)).toBe(true));
 });

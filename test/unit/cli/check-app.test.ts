@@ -86,7 +86,7 @@ describe('in `arpeggio check`, task arguments that are known only at run time', 
     expect((await check([text])).asked.filter(({ task }) => task === 'a')).toMatchObject([{ isOpen: true }]);
   });
 
-  test('are checked for the callers of a template, which supply the values', async () => {
+  test("are compared with the task's signature once a Workflow or CronWorkflow supplies them as template parameters", async () => {
     const call = (values: string) => `{ template: { name: t, parameters: { p: ${values} } } }`;
     const { asked } = await check([
       template('task: a, args: { $parameter: p }'),
@@ -155,19 +155,25 @@ describe('`arpeggio check` verifies the queue of each task', () => {
     ],
     ['an unknown queue name', [workflow('{ task: a, queue: gpu }'), queue('default')], 'uses queue "gpu"'],
     ['escalateTo', [workflow('{ task: a, retry: { escalateTo: big } }'), queue('default')], 'queue "big"'],
-  ])('against the TaskQueues and WorkerPools in the given files: %s', async (_, objects, said) => {
-    expect((await check(objects)).said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
-  });
+  ])(
+    'and reports a task that the TaskQueues and WorkerPools in the given files would not serve: %s',
+    async (_, objects, said) => {
+      expect((await check(objects)).said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
+    },
+  );
 
   test.each([
     [{ queue: 'gpu' }, queue('default'), 1],
     [{ queue: 'gpu' }, queue('q', '{ queueName: gpu, routes: [a] }'), 0],
     [{ queue: 'celery', isDefault: true }, queue('default'), 0],
     [{ queue: 'gpu', doubt: 'the router reads the arguments' }, queue('default'), 0],
-  ])("against the Celery app's own route for the task: %j", async (a, text, count) => {
-    const { said } = await check([plain, text], { tasks: { a } });
-    expect(said).toEqual(Array(count).fill(expect.stringContaining('the app sends a to its queue gpu')));
-  });
+  ])(
+    "and reports a task that the Celery app's own routes would send to a different queue: %j",
+    async (a, text, count) => {
+      const { said } = await check([plain, text], { tasks: { a } });
+      expect(said).toEqual(Array(count).fill(expect.stringContaining('the app sends a to its queue gpu')));
+    },
+  );
 });
 
 describe("in `arpeggio check`, a task named in a TaskQueue's `unique` (deduplication) setting", () => {
@@ -185,12 +191,12 @@ describe("in `arpeggio check`, a task named in a TaskQueue's `unique` (deduplica
     [[queue('other', 'shop.reindex')], 'warning: spec.unique[0].task: the app sends this task to its queue search'],
     [[queue('other', 'shop.reindex'), queue('search', 'shop.reindex')], undefined],
     [[queue('other', 'shop.mail')], undefined],
-  ])('is checked against the tasks of the app: %s', async (objects, said) => {
+  ])('is reported if the Celery app has no such task or sends the task to another queue: %s', async (objects, said) => {
     const found = await check(objects, { tasks, others: ['resize'] });
     expect(found.said).toEqual(said === undefined ? [] : [expect.stringContaining(said)]);
   });
 
-  test('is also checked against TypeScript modules', () => {
+  test('gets a warning if none of the given TypeScript modules exports it', () => {
     const { manifests } = parseManifests({ name: 'f', text: queue('q', 'resiz') });
     const known = { known: new Set(['resize']), severity: 'warning', missing: 'no module exports' } as const;
     expect(checkManifests(manifests, known).findings).toMatchObject([

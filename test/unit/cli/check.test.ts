@@ -16,7 +16,7 @@ function check(text: string, known?: readonly string[]): readonly string[] {
 const object = (kind: string, spec: string, name = 'x'): string =>
   `apiVersion: arpeggio.dev/v1alpha1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec:\n${spec.replaceAll(/^/gm, '  ')}\n`;
 
-test('`arpeggio check` warns if `retry.for` names an exception whose subclasses a Celery worker would not report', () => {
+test('`arpeggio check` warns that `retry.for` will not match subclasses of a custom exception if the task may run on a Celery worker', () => {
   const retries = (name: string): string => object('Workflow', `chain:\n  - { task: pay, retry: { for: [${name}] } }`);
   expect(check(retries('CardError'))).toEqual([
     expect.stringContaining('f.yaml:6:35: warning: spec.chain[0].retry.for[0]: a Celery worker reports') as string,
@@ -215,7 +215,7 @@ describe('when `arpeggio check` reads TaskQueues and WorkerPools', () => {
 });
 
 describe('in the warnings of `arpeggio check`', () => {
-  test('a float gets no warning if it stays the same number, or is declared as a float', () => {
+  test('a float gets no warning if Kubernetes stores it unchanged, or if it is explicitly declared as a float', () => {
     const parameters = '[{ name: v, type: float, default: 1.0 }, { name: w, type: number, default: 2.0 }]';
     const args = '[1e-5, { $float: 3.0 }, { $parameter: v }, { $parameter: w }]';
     const template = object('WorkflowTemplate', `parameters: ${parameters}\ntask: a\nargs: ${args}`);

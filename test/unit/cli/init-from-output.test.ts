@@ -11,7 +11,7 @@ const withMetadata = (workload: object, metadata: object) => ({
   metadata: { ...fieldsOf(fieldsOf(workload)['metadata']), ...metadata },
 });
 
-test("`kubectl arpeggio init --from` turns a worker's CELERY_WORKER_* variables into WorkerPool fields, and keeps them from overriding those fields", async () => {
+test("`kubectl arpeggio init --from` turns a worker's CELERY_WORKER_* variables into WorkerPool fields, and removes or blanks the variables so that they cannot override the fields", async () => {
   const data = { CELERY_WORKER_EXCLUDE_QUEUES: 'video' };
   const env = envOf({ CELERY_WORKER_AUTOSCALE: '16,2', CELERY_WORKER_PREFETCH_MULTIPLIER: '8' });
   const worker = deployment({
@@ -35,7 +35,7 @@ test.each([
   },
 );
 
-test('`kubectl arpeggio init --from` keeps migration instructions out of the YAML, and leaves two decisions to the user for a typical worker', async () => {
+test('`kubectl arpeggio init --from` prints migration instructions separately from the YAML, which asks for only two manual choices for a typical worker', async () => {
   const probe = { exec: { command: ['test', '-f', '/tmp/alive'] } };
   const lifecycle = { preStop: { sleep: { seconds: 1 } } };
   const { yaml, instructions } = await converted(
@@ -143,7 +143,7 @@ test('`kubectl arpeggio init --from` converts a workload with no sign of Celery 
   expect(named.yaml.match(/(?<=^ {2}image: ).*/gm)).toEqual(['"speech:1"', '"mail:1"']);
 });
 
-test("`kubectl arpeggio init --from` offers to run Celery beat in the WorkerPool that has beat's image and environment variables", async () => {
+test("`kubectl arpeggio init --from` offers to move Celery beat into the WorkerPool whose image and environment variables match the old beat Deployment's", async () => {
   const part = (name: string, words: string, tag: string, database: string) =>
     deployment({ ...sh(`celery -A shop ${words}`), image: tag, env: envOf({ DATABASE: database }) }, {}, name);
   const { instructions } = await converted(

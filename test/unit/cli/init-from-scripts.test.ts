@@ -10,7 +10,7 @@ test.each([
   ['/bin/celery-exporter', ['main']],
   ['/bin/worker-exporter', ['main']],
 ])(
-  '`kubectl arpeggio init --from` converts a script that starts a worker and another program, but not that program alone: %s',
+  '`kubectl arpeggio init --from` converts a Deployment whose script name suggests a worker plus a helper, but not one that suggests only an exporter: %s',
   async (script, names) => {
     const other = deployment({ command: [script], args: [], image: 'shop:2', env }, {}, 'jobs');
     const { yaml } = await convertedWith({ follow: true }, deployment({}, {}, 'main'), other);
@@ -23,7 +23,7 @@ test.each([
   ['/start-worker', [], true],
   ['/start', envOf({ ROLE: 'worker' }), true],
 ])(
-  "`kubectl arpeggio init --from` decides by command or role, not by name, whether another Deployment of a worker's image is a worker: %s",
+  "`kubectl arpeggio init --from` recognizes another Deployment with a worker's image as a worker by its command or ROLE variable, not by its name: %s",
   async (script, own, isWorker) => {
     const other = deployment({ ...sh(script), env: own }, {}, 'worker-events');
     const { yaml, instructions } = await convertedWith({ follow: true }, deployment(), other);

@@ -342,7 +342,7 @@ test.each([
   ['nvidia.com/gpu', true],
   ['amd.com/gpu', false],
 ])(
-  '`kubectl arpeggio init --from` suggests a required GPU check only for NVIDIA GPUs (resource: %s)',
+  "`kubectl arpeggio init --from` suggests `check: Require` in a WorkerPool's `accelerator` setting only for NVIDIA GPUs (resource: %s)",
   async (resource, isSuggested) => {
     const { text } = await converted(deployment({ resources: { limits: { [resource]: 2 } } }));
     expect(text.includes(`accelerator: { resource: ${resource}, count: 2, check: Require }`)).toBe(isSuggested);

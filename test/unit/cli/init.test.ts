@@ -56,7 +56,7 @@ function printed(app: Partial<AppDescription>, options: object = {}) {
 }
 
 describe('the YAML that `kubectl arpeggio init` generates for a Celery app', () => {
-  test("keeps the app's queues in priority order, and mentions the connection settings for its priority lists", () => {
+  test("keeps the app's queues in priority order, and mentions the `prioritySeparator` and `prioritySteps` that the app needs", () => {
     const wireFormat = { separator: ':', steps: [0, 1, 9, 10], queueOrder: 'priority' };
     const { text, specs } = printed({
       wireFormat,
@@ -154,7 +154,7 @@ describe('the YAML that `kubectl arpeggio init` generates for a Celery app', () 
     expect(printed({ gpuModules: ['torch'] }).specs['shop']).not.toHaveProperty('verifyTemplate');
   });
 
-  test('allows child processes for DataLoader, and explains CUDA after a fork, only for PyTorch under prefork', () => {
+  test('sets `allowChildProcesses`, and has a comment about CUDA after a fork, only if the app uses PyTorch with the prefork pool', () => {
     const { text, specs } = printed({ hasTorch: true });
     expect(specs['shop']).toMatchObject({ celery: { allowChildProcesses: true } });
     expect(text).toMatch(/re-initialize.*worker_pool_start_method/s);
@@ -276,7 +276,7 @@ test('when an image cannot be pulled, `kubectl arpeggio init` gives advice for b
   expect(inspectionResultOf({ waiting: { reason: 'ErrImagePull' } }, [])).toEqual({ is: 'Failed', says });
 });
 
-test('when the app fails with a PermissionError, `kubectl arpeggio init` advises its own options instead of WorkerPool fields', () => {
+test('when the app fails with a PermissionError, `kubectl arpeggio init` suggests `--run-as-user` and `--mount` instead of WorkerPool fields', () => {
   const ways = (user: string, volume: string) =>
     `PermissionError; pools never run as root: ${user} 7, or ${volume}/logs`;
   const message = `AppNotImportable: ${ways('set spec.runAsUser to', 'add an emptyDir to spec.volumes at ')}`;
@@ -287,7 +287,7 @@ test('when the app fails with a PermissionError, `kubectl arpeggio init` advises
 });
 
 test.each([true, false])(
-  "`kubectl arpeggio init` gives its inspection pod the broker's address only if the pod skips the image's ENTRYPOINT (uses it: %s)",
+  "the pod that `kubectl arpeggio init` starts to inspect an app gets the broker's address only if it skips the image's ENTRYPOINT (ENTRYPOINT used: %s)",
   (usesEntrypoint) => {
     const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
     const pod = buildInspectionPod(optionsOf({}), start, { name: 'ask' });

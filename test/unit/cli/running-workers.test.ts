@@ -31,7 +31,7 @@ function found(command: string[], ...processes: readonly (readonly [string, stri
   return findWorkers({ name: 'jobs', objects, selected: ['deployment/jobs'], running, notices: [] }, false);
 }
 
-test('`kubectl arpeggio init --from` reads options that a start script hides from the running worker process, and prints none of its secrets', () => {
+test("`kubectl arpeggio init --from` reads a worker's options from its running process if a start script hides them, and prints none of the worker's secrets", () => {
   const worker = '/v/bin/python3.12 /v/bin/celery -A shop worker -Q mail -P threads';
   const variables = 'HOME=/home/app DJANGO_SETTINGS_MODULE=prod SIGNING=hunter2 CELERY_WORKER_CONCURRENCY=5';
   const { workers } = found(['/start'], ['sh /start'], [worker, variables], [worker, variables]);
@@ -140,7 +140,7 @@ test.each<
     { old: { isBroadcast: true }, spec: { celery: { consumeBroadcasts: true } } },
   ],
 ])(
-  "`kubectl arpeggio can-stop` decides whether a WorkerPool has taken over an old worker's queue, when %s",
+  "`kubectl arpeggio can-stop` accepts an old worker's queue as taken over only if a ready WorkerPool serves that queue on the same broker (case: %s)",
   (_when, { pool, spec, queue, old, broker = 'redis://redis', keyPrefix = '' }, says) => {
     const pools = {
       namespace: 'shop',

@@ -28,7 +28,7 @@ const rows = Object.entries(fieldAliases).flatMap(([owner, examples]) =>
 );
 
 test.each(rows)(
-  'for an unknown field in a $owner, `arpeggio check` suggests a valid replacement: $example for $aliases',
+  'for a plausible but wrong field name in a $owner, `arpeggio check` suggests the valid form: $example instead of $aliases',
   ({ owner, example, aliases }) => {
     expect(errorsOf(owner, withRequiredFields(owner, example))).toBe('');
     for (const alias of aliases.split(' ').filter((each) => !example.startsWith(`${each}:`))) {

@@ -24,7 +24,7 @@ describe('the configured command that loads an image into an existing test clust
       template: '{image} {image}',
       want: `'${image.name}' '${image.name}'`,
     },
-  ])('is filled in from its template: it $why', ({ template, want }) => {
+  ])('has its {archive} and {image} placeholders replaced: the replacement $why', ({ template, want }) => {
     expect(loadCommand(template, image)).toBe(want);
   });
 
@@ -51,10 +51,13 @@ describe('the suggested command for shutting down a test cluster', () => {
       own: 'mine',
       want: `ARPEGGIO_CLUSTER_DIR='${resolve('mine')}' npm run cluster -- down`,
     },
-  ])('targets the right cluster folder: it $why', ({ own, want }) => {
-    vi.stubEnv('ARPEGGIO_CLUSTER_DIR', own);
-    expect(clusterCommand('down')).toBe(want);
-  });
+  ])(
+    'sets ARPEGGIO_CLUSTER_DIR only if the cluster is not in the default folder: the command $why',
+    ({ own, want }) => {
+      vi.stubEnv('ARPEGGIO_CLUSTER_DIR', own);
+      expect(clusterCommand('down')).toBe(want);
+    },
+  );
 });
 
 describe('comparing Go versions', () => {

@@ -41,7 +41,7 @@ describe.skipIf(!isLinux)('the file lock that test cluster tools share between p
     expect(await withLock(path, () => Promise.resolve('worked'))).toBe('worked');
   });
 
-  test('gives a living process the same identity each time', () => {
+  test('identifies its holder by a string that stays the same while that process lives', () => {
     expect(identityOf(process.pid)).toBe(identityOf(process.pid));
     expect(identityOf(process.pid)).toMatch(new RegExp(`^${process.pid} \\d+ [0-9a-f-]{36}$`));
   });

@@ -12,7 +12,7 @@ function tableOf(...runs: readonly object[]) {
   return buildRunTable(listed.toReversed() as ComparedRun[], false);
 }
 
-test('a plot that compares workflow runs spans the values and times of only the runs with a finite numeric value', () => {
+test('a plot that compares workflow runs leaves out runs without a finite numeric value, and scales its axes to the remaining runs', () => {
   const table = tableOf({ result: -2 }, { result: 'NaN' }, { result: 6 }, { state: 'Failed' }, { result: 0 });
   const { points, lowest, highest } = plotOf(table, 'result');
   expect(points.map(({ run, x, y }) => [run, x, y])).toEqual([
@@ -32,7 +32,7 @@ test('a plot that compares workflow runs offers numeric result fields before num
   expect(plottableColumnsOf(table)).toEqual(['accuracy', 'depth']);
 });
 
-test('the table that compares workflow runs says which parameters and results were not kept', () => {
+test('the table that compares workflow runs has notes that count the runs whose parameters or results were not stored', () => {
   const { gaps } = tableOf({}, { omitsValues: true }, { result: 1, omittedParameters: ['text'] }, { state: 'Failed' });
   expect(gaps).toEqual([
     expect.stringMatching(/^For 1 run, no values were kept/),

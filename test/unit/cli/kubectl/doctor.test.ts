@@ -123,7 +123,7 @@ test('`kubectl arpeggio doctor` reports a task whose workers died, once for each
   );
 });
 
-test('`kubectl arpeggio doctor` lists the tasks that failed within the last hour in one note, unless they were retried', async () => {
+test('`kubectl arpeggio doctor` lists the tasks that failed within the last hour in one note, and leaves out failures that were retried', async () => {
   const failures = [
     { task: 'invoice', errorType: 'NotRegistered', state: 'Failed', minutes: 15 },
     { task: 'count', errorType: 'EncodeError', state: 'Failed', minutes: 5 },

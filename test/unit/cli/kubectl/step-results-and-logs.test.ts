@@ -129,7 +129,7 @@ test("`kubectl arpeggio logs` and `result` accept the name of a map to select th
   expect(JSON.parse((await performed(showResult, call)).out)).toEqual([0]);
 });
 
-test("`kubectl arpeggio logs` and `result` find a task of a Celery client's canvas without its module name, and label it by position", async () => {
+test('`kubectl arpeggio logs` and `result` find a task of a Celery client\'s canvas by its short name, and label it with its position, such as "2nd member"', async () => {
   const task = 'shop.tasks.square';
   const known = clusterOf(
     groupOf('Succeeded', 'Failed').map((each) => ({ ...each, task })),
@@ -144,7 +144,7 @@ test("`kubectl arpeggio logs` and `result` find a task of a Celery client's canv
   );
 });
 
-test('`kubectl arpeggio result` reports that a matching map has not begun, instead of printing a result without that map', async () => {
+test('`kubectl arpeggio result` says that there is no result yet, instead of printing a partial one, if a map of the requested task has not begun', async () => {
   const answer = clusterOf(groupOf('Succeeded'), { steps: [{ ...mapRow, state: 'Waiting' }] });
   expect((await performed(showResult, { words, answer })).err).toContain('spec.chain[1] has no result yet');
 });

@@ -3,7 +3,7 @@ import type { Invocation } from '#cli/kubectl/invocation.ts';
 import { showTop } from '#cli/kubectl/fleet/top.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 
-test('`kubectl arpeggio top` keeps running and reports it when the cluster is unreachable, counts rows that do not fit, and ends on Ctrl-C', async () => {
+test('`kubectl arpeggio top` keeps refreshing until Ctrl-C, and shows a "not up to date" notice while the cluster is unreachable', async () => {
   const leaving = new AbortController();
   const runs = Array.from({ length: 20 }, (_, at) => ({ metadata: { name: `run-${at}` }, spec: {} }));
   let looks = 0;

@@ -18,7 +18,7 @@ test.each([
   ['tree', uuid],
   ['tree', 'order-7'],
 ])(
-  "while Redis does not answer, `kubectl arpeggio %s %s` reports the outage, because the id may be a task's",
+  'while Redis does not answer, `kubectl arpeggio %s %s` reports the outage, because it cannot rule out that the id belongs to a task',
   async (command, id) => {
     const { code, err } = await performed(command === 'why' ? showWhy : showTrees, { words: [id], answer });
     const message = err.trim().split('\n').at(-1);
