@@ -74,7 +74,7 @@ describe('a connection Secret that uses Redis Sentinel', () => {
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
   });
 
-  test('marks Sentinels that only a wildcard in `allowedHosts` permits for an address check, and keeps that list to check the master later', () => {
+  test('flags Sentinel hosts that only a wildcard in `allowedHosts` permits, so that their IP addresses are checked before connecting', () => {
     const allowedHosts = ['a', '*'];
     const parsed = parseConnection(data, { allowedHosts });
     const [a, b] = hosts;

@@ -15,7 +15,7 @@ test.each([
   { error: reply('BUSYKEY Target key name already exists.'), is: false },
   { error: reply("OOM command not allowed when used memory > 'maxmemory'."), is: false },
 ])(
-  'Redis errors that will pass by themselves are told apart from other errors (temporary: $is): $error.message',
+  'a Redis error is classified as temporary only if it goes away without intervention (temporary: $is): $error.message',
   ({ error, is }) => {
     expect(isTemporaryRefusal(error)).toBe(is);
   },

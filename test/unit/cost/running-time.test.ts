@@ -122,7 +122,7 @@ class Lab {
 }
 
 describe('in cost accounting, the time that tasks run', () => {
-  test('is split equally among tasks that share GPUs, while each task is charged for one worker slot', () => {
+  test('is split equally among tasks that share GPUs when GPU time is charged, but each task pays in full for its worker process', () => {
     const lab = new Lab({ pool: 'gpu', slots: 4, gpus: 2, gpusPerTask: 2 });
     lab.hear(30, attempt(runA, 0, 20), attempt(runB, 10, 30)).end(30);
     expect(lab.costOf(runA)).toMatchObject({ gpuSeconds: { running: 20 + 10 }, slotSeconds: { running: 20 } });
@@ -130,7 +130,7 @@ describe('in cost accounting, the time that tasks run', () => {
     expect(lab.pool.slotSeconds).toMatchObject({ runs: 40, unclaimed: 80, total: 120 });
   });
 
-  test("includes only a task's own GPUs when `perTask` is set, and the pod's other GPUs are charged to no workflow run", () => {
+  test("is charged only for the GPUs assigned to each task (`perTask`), and no workflow run pays for the pod's other GPUs", () => {
     const lab = new Lab({ pool: 'gpu', slots: 4, gpus: 8, gpusPerTask: 2 });
     expect(lab.hear(10, attempt(runA, 0, 10), attempt('', 0, 5)).gpus).toEqual({
       runs: 20,
@@ -171,7 +171,7 @@ describe('in cost accounting, the time that tasks run', () => {
     expect(lab.costOf(runA).slotSeconds.running).toBeCloseTo(6, 1);
   });
 
-  test("is not counted twice if a worker's report is delivered again after the following idle time was charged", () => {
+  test('is not charged twice if the same usage report of a worker is delivered again later', () => {
     const lab = Object.assign(new Lab(), { isLive: false });
     const batch = lab.batch(10, [attempt(runA, 0, 10)]);
     lab
@@ -211,13 +211,13 @@ describe('in cost accounting, the idle time of a worker pod', () => {
     expect(lab.gpus).toEqual({ runs: 20, runsIdle: 1_800, unclaimed: 5_400 });
   });
 
-  test('is recorded before the pod exits, once the workflow run has ended and no unreported task can have started', () => {
+  test('is recorded without waiting for the pod to exit, once the workflow run has ended and the pod is known to be idle', () => {
     const lab = Object.assign(new Lab().hear(10, attempt(runA, 0, 10)), { isLive: false });
     expect(lab.look(100, { mayBeBusy: true }).gpus).toEqual({ runs: 10 });
     expect(lab.look(100).gpus).toEqual({ runs: 10, unclaimed: 75 });
   });
 
-  test('is charged to the workflow run for which the pod is kept running, even if the expected task is never sent', () => {
+  test('is charged to the workflow run whose upcoming task the pod is kept running for, even if that task is never sent', () => {
     const lab = Object.assign(new Lab(), { holds: [{ run: runB, step: 3, task: 'train', sinceMs: at(-1) }] });
     lab.look(1).look(60).holds = [];
     expect(lab.look(90.5).end(100).gpus).toEqual({ runsIdle: 90, unclaimed: 10 });
@@ -237,7 +237,7 @@ describe("cost accounting records a worker pod's time as unknown", () => {
     expect(lab.hear(30, attempt(runA, 25, 30)).end(35).gpus).toEqual({ runs: 15, unknown: 15, unclaimed: 5 });
   });
 
-  test('for a task whose end was in a lost report, even while another task keeps running', () => {
+  test("for a task whose end is not known because the worker's report was lost, even while another task keeps running", () => {
     const [lab, lost, long] = [
       new Lab({ pool: 'gpu', slots: 2, gpus: 2, gpusPerTask: 1 }),
       attempt(runA, 0),
@@ -250,7 +250,7 @@ describe("cost accounting records a worker pod's time as unknown", () => {
     expect(lab.gpus).toEqual({ runs: 1 + 12, unknown: 9 + 8, unclaimed: 10 });
   });
 
-  test('after a lost report, unless a later report shows that the same task was running the whole time', () => {
+  test("after a worker's usage report was lost, unless a later report shows that the same task was running the whole time", () => {
     const [lab, long] = [new Lab(), attempt(runA, 0)];
     lab.hear(1, long).batch(10, [], { running: [long] });
     for (const second of [20, 30]) lab.fold(second, [lab.batch(second, [], { running: [long] })]);
@@ -364,7 +364,7 @@ function deviceTimeOf({ accelerator }: World, tasks: Tasks, seconds: readonly nu
   return meter.sample(pool, { pods: [] }, at(seconds.length)) as DeviceTime;
 }
 
-test("the GPU time charged to tasks adds up to the pool's `deviceTime`, even if workers' reports are split, repeated or lost", () => {
+test("the GPU time charged to tasks and as idle adds up to the worker pool's total GPU time, even if usage reports are split, repeated or lost", () => {
   const holds = (world: World): void => {
     const [tasks, { count, perTask }] = [tasksIn(world), world.accelerator];
     const seconds = [...Array(Math.max(0, ...tasks.map(({ until }) => until)) + 5).keys()];

@@ -64,7 +64,7 @@ test('when Workflows finish at a high rate, only the first 100 get an extra stat
   expect(openCosts().flood(300, 1_000)).toBe(300);
 });
 
-test('a burst of Workflows without cost data does not mark the cost as final for Workflows that have other steps, still run a task, or end later', () => {
+test('after a burst of Workflows that reported no cost, the operator still waits for the cost of a Workflow that differs from them or ends later', () => {
   const { flood, lastCost, pass } = openCosts();
   flood(200);
   expect(lastCost({}, { plan: other })).toEqual({ settled: false });
@@ -74,7 +74,7 @@ test('a burst of Workflows without cost data does not mark the cost as final for
   expect(lastCost()).toEqual({ settled: false });
 });
 
-test('if cost data arrives for one Workflow of a burst, its status is updated and the following Workflows wait for their cost data too', () => {
+test('if one Workflow of a burst does report a cost, its status is updated, and the operator waits for the cost of the following Workflows too', () => {
   const { costs, flood, chargeLast } = openCosts();
   flood(200);
   chargeLast();

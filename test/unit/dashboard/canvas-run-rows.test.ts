@@ -5,7 +5,7 @@ import { canvasRunSelectors, withCanvasRuns } from '../../../dashboard/page/rows
 const row = (name: string, uid: string, createdAt: string) =>
   ({ namespace: 'site', name, uid, createdAt }) as WorkflowRow;
 
-test('the dashboard lists a run only once if it appears both in Redis and as a Workflow, or both as running and as ended', () => {
+test('the dashboard lists a workflow run only once, even if it receives the run both from Redis and as a Workflow object', () => {
   const workflows = [row('canvas-a', 'object', '2')];
   const runs = [row('canvas-a', 'run', '1'), row('canvas-b', 'live', '3'), row('canvas-b', 'ended', '3')];
   expect(withCanvasRuns(workflows, runs).map(({ uid }) => uid)).toEqual(['ended', 'object']);

@@ -59,10 +59,13 @@ test.each([
   ['Running', 'PerItem'],
   ['Succeeded', 'PerItem'],
   ['Skipped', 'Skipped'],
-])("the dashboard derives the state of a task in a map's `each` from the map: %s gives %s", (map, task) => {
-  const graph = graphOf({ map: { range: 2, each: { chain: [{ task: 'files' }] } } });
-  expect(elementStatusesOf(graph, { steps: [step('spec', map)] }).get('spec.map.each.chain[0]')?.state).toBe(task);
-});
+])(
+  "the dashboard derives the state of the task that a map runs for each item from the map's own state: %s gives %s",
+  (map, task) => {
+    const graph = graphOf({ map: { range: 2, each: { chain: [{ task: 'files' }] } } });
+    expect(elementStatusesOf(graph, { steps: [step('spec', map)] }).get('spec.map.each.chain[0]')?.state).toBe(task);
+  },
+);
 
 test("the dashboard shows a chord's header as succeeded even if the chord's body has failed", () => {
   const graph = graphOf({ chord: { header: [{ task: 'a' }], body: { task: 'b' } } });

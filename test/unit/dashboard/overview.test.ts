@@ -30,7 +30,7 @@ test.each([
   { attempt: { runSeconds: 4 }, ms: 4_000 },
   { attempt: {}, ms: undefined },
 ])(
-  'the dashboard does not show a duration of 0 ms for a step that an older worker started again after it had ended: $attempt',
+  'the dashboard does not show a duration of 0 ms for a step whose recorded start is later than its end: $attempt',
   ({ attempt, ms }) => {
     const [dueAt, finishedAt, startedAt] = [0, 5, 58].map((seconds) => new Date(seconds * 1_000).toISOString());
     const task = { path: 'spec', state: 'Failed', dueAt, startedAt, finishedAt, ...attempt } as WorkflowTaskFields;

@@ -30,7 +30,7 @@ describe("the dashboard's list of task attempts, merged from several namespaces"
     expect(mergeAttempts(items, [])).toEqual(ordered);
   });
 
-  test('is cut off where one namespace has more pages to load, so that the list has no gaps', () => {
+  test('ends at the last loaded attempt of a namespace that has more pages to load, so that the list has no gaps', () => {
     expect(mergeAttempts(items, ['a'])).toEqual(ordered.slice(0, -1));
   });
 });

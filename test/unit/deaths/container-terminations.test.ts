@@ -57,9 +57,12 @@ test.for<[Pod, string]>([
   [podOf({ state: running }, target('DeletionByPodGC'), onSpot), 'spot node n1 was lost'],
   [podOf({ state: running }, target('DeletionByTaintManager')), 'node n1 was lost'],
   [podOf({ state: running }), 'its pod was deleted'],
-])("the cause of a worker's death is read from its deleted pod, case %#", ([pod, cause]) => {
-  expect(containerEndsOf(pod, true).map((end) => end.cause)).toEqual([cause]);
-});
+])(
+  "the cause of a worker's death, such as running out of memory, is read from the last status of its deleted pod (case %#)",
+  ([pod, cause]) => {
+    expect(containerEndsOf(pod, true).map((end) => end.cause)).toEqual([cause]);
+  },
+);
 
 test('a container that is still running is not reported as terminated, even if its pod is being evicted', () => {
   expect(containerEndsOf(podOf({ state: running }, target('EvictionByEvictionAPI'), asked), false)).toEqual([]);

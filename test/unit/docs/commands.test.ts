@@ -82,6 +82,6 @@ test.each([
   [fenced(queue, 'yaml'), 'spec.pased'],
   [fenced(`kubectl apply -f - <<'END'\n${queue}\nEND`), 'spec.pased'],
   [fenced('spec:\n  autoscaling: { maxReplica: 3 }', 'yaml'), 'maxReplica'],
-])('the check of documented commands finds the one mistake in %j', (page, fault) => {
+])('the test that validates the commands in the docs reports exactly one mistake in the Markdown %j', (page, fault) => {
   expect(faultsIn(page)).toEqual([expect.stringContaining(fault)]);
 });

@@ -8,13 +8,13 @@ import { silenceNoticedMs } from '../../../tools/simulation/servers/watch-stream
 const root = new URL('../../../', import.meta.url);
 const read = (path: string): string => readFileSync(new URL(path, root), 'utf8');
 
-test("the simulation's docs list exactly those exceptions to invariants that its checkers permit", () => {
+test("the docs of the fault simulator list exactly those exceptions to Arpeggio's guarantees that the simulator tolerates", () => {
   const page = read('tools/simulation/allowances.md');
   const entries = page.split('\n').filter((line) => line.startsWith('- '));
   expect(entries.map((line) => /^- `(\w+)`: \S/.exec(line)?.[1] ?? line)).toEqual(allowanceNames);
 });
 
-test('each declared exception to an invariant of the simulation is used by at least one checker', () => {
+test('each exception to a guarantee that the fault simulator declares is used by at least one of its checks', () => {
   const files = readdirSync(new URL('tools/simulation/oracle', root), { recursive: true, encoding: 'utf8' }).filter(
     (name) => name.endsWith('.ts') && name !== 'allowances.ts',
   );
@@ -22,12 +22,12 @@ test('each declared exception to an invariant of the simulation is used by at le
   expect(allowanceNames.filter((name) => !new RegExp(`${name}:\\s`).test(checkers))).toEqual([]);
 });
 
-test("the simulation's docs list exactly the invariants that must be checked in a minimum percentage of simulations", () => {
+test('the docs of the fault simulator list exactly the invariants that the simulator checks', () => {
   const documented = [...read('docs/contribute/simulation.md').matchAll(/^\| (P\d+) \|/gm)].map(([, name]) => name);
   expect(documented).toEqual(invariantNames);
 });
 
-test("the docs page on guarantees states the same recovery times that the simulation's checkers enforce", () => {
+test('the docs page on guarantees states the same recovery times that the fault simulator enforces', () => {
   const documented = [...read('docs/look-up/guarantees.md').matchAll(/^\| [^|]+ \| (\d+) s\b/gm)].map(
     ([, seconds]) => Number(seconds) * 1_000,
   );

@@ -59,11 +59,11 @@ describe('the limits in the docs match the code', () => {
     ["a workflow's status", kib(limits.statusBytes)],
     ["the checkpoint in a workflow's status", kib(limits.checkpointBytes)],
     ['times a task runs again after its worker was lost', String(limits.lostAttempts)],
-  ])('for the limit on %s: %s', (subject, limit) => {
+  ])('the documented limit on %s is %s', (subject, limit) => {
     expect(limitOf(subject)).toBe(limit);
   });
 
-  test("for the operator's memory limits, both as fractions and as sizes at 1 GiB", () => {
+  test("the operator's memory limits are documented correctly, both as fractions and as sizes for 1 GiB of memory", () => {
     const { held, seen, work } = memoryLimitsFor(1024 ** 3);
     const section = page.slice(page.indexOf('## The operator'));
     for (const [fraction, size] of [

@@ -59,14 +59,14 @@ describe.each(['Client', 'Workflow'] as const)("the endurance test's checker, fo
     expect(faultsOf(retry, [ran('a', 200), ran('a', 250, 'q.1'), ...rest], { deaths })).toEqual([]);
   });
 
-  test('reports a step that starts before all tasks that replaced the previous step have ended', () => {
+  test('reports a step that starts too early, while tasks that the previous step started with `self.replace()` are still running', () => {
     const lines = [ran('a', 200), ran('y', 300), ran('x', 400)];
     expect(faultsOf(group, [...lines, ran('b', 500)])).toEqual([]);
     expect(faultsOf(group, [...lines, ran('b', 350)])).toEqual(['b began before 410']);
     expect(faultsOf(chain, [...lines, ran('b', 500)])).toEqual(['y began before 410']);
   });
 
-  test('reports a replaced task that runs again while its replacement is still running', () => {
+  test('reports a task that runs again after it called `self.replace()`, while its replacement is still running', () => {
     const lines = [ran('a', 200), ran('x', 300), ran('a', 15_000), ran('y', 16_000), ran('b', 17_000)];
     expect(faultsOf(group, lines)).toEqual(['a was called again without a reason']);
   });

@@ -47,7 +47,7 @@ describe("the endurance test's check of task executions", () => {
       explained: 0,
     },
   ])(
-    "accepts a repeated execution only if a worker's death explains it: $explained accepted if the worker $why",
+    "accepts that a task ran twice only if its worker's death explains it: $explained repeats are accepted if the worker $why",
     ({ lines, diedMs, explained }) => {
       const found = judged(workflow, [...lines, ...whole.slice(1)], { deaths: new Map([['p.1', diedMs]]) });
       expect([found.explained, found.faults.length]).toEqual([explained, 1 - explained]);

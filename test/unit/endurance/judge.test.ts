@@ -27,7 +27,7 @@ describe("the endurance test's check of Workflow outcomes", () => {
       fault: /kills its workers and succeeded/,
     },
   ])(
-    'judges each Workflow by how its tasks ran: a Workflow $why',
+    "passes a Workflow only if its outcome and its tasks' executions are correct: a Workflow $why",
     ({ workflow, lines = ['began w/1 a', 'ended w/1 a'], ended = [], fault }) => {
       const seen = { workflows: [{ ...healthy, ...workflow }], marks: parseTaskLog(lines), endedPods: new Set(ended) };
       const { faults, tasks } = checkOutcomes(seen);

@@ -19,7 +19,7 @@ describe('the linear regression of the ML pipeline example', () => {
     expect(predict(model, standardise(rows)[7]?.features ?? [])).toBeCloseTo(23, 2);
   });
 
-  test('explains none of the variance without training', () => {
+  test('has an R² score of at most 0 before it is trained', () => {
     const rows = standardise(Array.from({ length: 20 }, (_, x) => ({ features: [x], target: 3 * x + 2 })));
     expect(score(fit(rows, 0), rows).r2).toBeLessThanOrEqual(0);
   });

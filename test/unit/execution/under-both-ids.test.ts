@@ -31,7 +31,7 @@ function stored(id: string, outcome: EndOutcome) {
   return metasOf(id, outcome).map((meta) => [meta.id, meta.resultText, isResultCopy(encodeResultMeta(meta))]);
 }
 
-test("a task whose id the Celery client chose stores its result under that id and the operator's id, but an ignored result only for the operator", () => {
+test("a worker stores a workflow task's result under both the Celery client's task id and the operator's, and an ignored result only for the operator", () => {
   expect(stored('given', { kind: 'Succeeded', resultText: text(1) })).toEqual([
     [encodedId, '1', false],
     ['given', '1', false],

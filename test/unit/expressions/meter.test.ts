@@ -92,20 +92,23 @@ describe('the limit on the evaluation cost of a CEL expression', () => {
     { when: 'result.all(a, steps.a.result.exists(b, a.id == b.id))', value: rows },
     { when: 'steps.a.result.contains(result)', value: text(60_000) },
     { when: 'result.split("").map(x, result.split("")).size() == 1', value: text(60_000) },
-  ])('stops an expression only once it does too much work: $when', ({ when, value, holds }) => {
-    const parsed = parseCondition(when);
-    if (!parsed.ok) throw new Error(parsed.error);
-    const scope = {
-      result: value,
-      stepResult: () => value,
-      stepState: () => '',
-      run: { name: '', namespace: '', uid: '' },
-    };
-    const held = evaluateCondition(parsed.value, scope);
-    const tooMuch = `evaluating the condition with these values exceeds the limit of ${limits.conditionWork} operations`;
-    if (holds === undefined) expect(held.ok ? held.value : held.error).toContain(tooMuch);
-    else expect(held).toEqual({ ok: true, value: holds });
-  });
+  ])(
+    'fails an expression only if its evaluation really exceeds the allowed number of operations: $when',
+    ({ when, value, holds }) => {
+      const parsed = parseCondition(when);
+      if (!parsed.ok) throw new Error(parsed.error);
+      const scope = {
+        result: value,
+        stepResult: () => value,
+        stepState: () => '',
+        run: { name: '', namespace: '', uid: '' },
+      };
+      const held = evaluateCondition(parsed.value, scope);
+      const tooMuch = `evaluating the condition with these values exceeds the limit of ${limits.conditionWork} operations`;
+      if (holds === undefined) expect(held.ok ? held.value : held.error).toContain(tooMuch);
+      else expect(held).toEqual({ ok: true, value: holds });
+    },
+  );
 
   test('allows one loop over the largest permitted list, and starts from zero for each evaluation', () => {
     const parsed = parseCondition('result.all(x, x == 1) && result.size() > 3');

@@ -79,10 +79,13 @@ describe('the result that a Celery client reads for a finished canvas', () => {
       },
       want: { status: 'FAILURE', result: { exc_type: 'Invalid', exc_message: ['spec.x: why'] } },
     },
-  ])('reflects how the canvas ended: it $why', ({ status, stored: text, want }) => {
-    expect(read(encodeCanvasOutcome('id', { status: { ...status, finishedAt }, stored: text }))).toMatchObject({
-      ...want,
-      date_done: '2030-01-01T00:00:00+00:00',
-    });
-  });
+  ])(
+    "has the Celery state and value that match the outcome of the canvas's Workflow: it $why",
+    ({ status, stored: text, want }) => {
+      expect(read(encodeCanvasOutcome('id', { status: { ...status, finishedAt }, stored: text }))).toMatchObject({
+        ...want,
+        date_done: '2030-01-01T00:00:00+00:00',
+      });
+    },
+  );
 });

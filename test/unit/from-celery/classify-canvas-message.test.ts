@@ -17,7 +17,7 @@ function judged(given: Partial<TaskMessageDraft> = {}) {
   return classifyCanvasMessage(message.value, { nowMs });
 }
 
-describe('a Celery message in a queue from which the operator takes canvases', () => {
+describe('a Celery message in a queue whose canvases the operator runs as Workflows', () => {
   const embed = { callbacks: [], errbacks: [], chain: [], chord: undefined };
   test.each([
     { why: 'becomes the Workflow of its canvas', given: {}, spec: { task: 'a', args: [1] } },

@@ -43,7 +43,7 @@ describe('the default options of a task, such as its queue, as read from a Celer
     expect(readDeclaredOptions(answers.registered, answers.conf)).toEqual({});
   });
 
-  test('apply where the call itself sets no option', () => {
+  test('are used for a task in a canvas unless its signature sets the same option', () => {
     const declared = readDeclaredOptions(registered, conf);
     const heavy = (options: object) => ({ task: 'heavy', options });
     const group = {

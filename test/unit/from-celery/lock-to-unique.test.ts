@@ -28,7 +28,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([
   ['a b', ['b'], {}, { key: 'kwargs.b | args[1]' }],
   ['a b=', ['b'], {}, { key: 'kwargs.b | args[1]' }],
 ])(
-  "a Celery task's lock against duplicate calls is converted to an equivalent `unique` setting: parameters (%s), keys %j, options %j",
+  "a lock against duplicate Celery calls, such as celery-singleton's, is converted to a queue's equivalent `unique` setting: parameters (%s), keys %j, options %j",
   (signature, keys, more, entry) => {
     expect(ofLock(signature, keys, more)).toEqual({
       entry: { task: 't', includeScheduled: true, ...entry },
@@ -49,7 +49,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
     'the lock keeps the first, whereas keep: Last keeps the newest',
   ],
 ])(
-  "a Celery task's lock that `unique` only approximates is converted with a comment on the difference: parameters (%s), keys %j, options %j",
+  "a lock against duplicate Celery calls is converted with a comment if a queue's `unique` setting behaves differently: parameters (%s), keys %j, options %j",
   (...row) => {
     const [signature, keys, more, entry, difference] = row;
     const remarks = [expect.stringContaining(difference)];
@@ -64,7 +64,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   ['a', null, { hasOwnKey: true }, 'with custom code'],
   ['a', null, { isReadable: false }, 'only uncompressed JSON arguments'],
 ])(
-  "a Celery task's lock is not converted to `unique` if that would merge the wrong calls or none: parameters (%s), keys %j, options %j",
+  "a lock against duplicate Celery calls is not converted if a queue's `unique` setting could not recognise the same duplicates: parameters (%s), keys %j, options %j",
   (signature, keys, more, why) => {
     const { entry, remarks } = ofLock(signature, keys, more);
     expect(entry).toBeUndefined();
@@ -72,7 +72,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   },
 );
 
-test("a Celery task's blocking lock is not converted to `unique`, since duplicate calls wait for the lock and must still run", () => {
+test("a Celery task's blocking lock is not converted to queue deduplication (`unique`), since duplicate calls wait for the lock and must still run", () => {
   expect(ofLock('a', null, { isBlocking: true })).toEqual({
     remarks: [expect.stringContaining('t still needs its lock')],
   });

@@ -110,7 +110,8 @@ describe.each([
   },
   { why: 'that is a group of equal tasks', canvas: sig('a', group([e, e])), once: 'a~e~e', asCelery: 'a~e~e' },
 ])('when a Celery canvas is translated, an errback $why', ({ canvas, once, asCelery }) => {
-  test('is placed so that it is called once for a failure', () => expect(drawn(rootOf(canvas, false))).toBe(once));
+  test("is attached to the Workflow's steps so that one failure calls it only once", () =>
+    expect(drawn(rootOf(canvas, false))).toBe(once));
 
   test("is called as often as in Celery if Arpeggio's Python package sent the canvas, also after the canvas is stored and read back", () => {
     const stored = decodeSentCanvas(encodeSentCanvas({ root: rootOf(canvas, true), finally: [], sent: { id: 'x' } }));
@@ -118,7 +119,7 @@ describe.each([
   });
 });
 
-test("errbacks that are copied to a chord's header are wrapped in one group if there are more than a Workflow step may list", () => {
+test("when a chord is translated to a Workflow, errbacks copied from its body to its header are wrapped in a group if they exceed a step's limit", () => {
   const body = group(Array.from({ length: 65 }, (_, at) => sig(`t${at}`, e)));
   const told = Array.from({ length: 65 }, (_, at) => `e@t${at}`).join(', ');
   expect(drawn(rootOf(chord([a], body), true))).toContain(`([a]~[${told}] | `);

@@ -9,14 +9,14 @@ test.each([
   ['scan', true, []],
   ['scan_gpu', false, []],
 ])(
-  'translating a canvas warns about a renamed queue only when the output is YAML: queue %s, YAML %s',
+  'translating a canvas to YAML warns if a Celery queue gets a different name as a TaskQueue, and other translations do not: queue %s, YAML %s',
   (queue, isForYaml, warnings) => {
     const canvas = JSON.stringify({ task: 'scan', args: [], kwargs: {}, options: { queue } });
     expect(translateCanvas(canvas, { isForYaml })).toMatchObject({ value: { warnings } });
   },
 );
 
-test("if a step names `scan-gpu` but the broker's queue is `scan_gpu`, the error names the TaskQueue to use instead", () => {
+test("if a step names the queue `scan-gpu` but the broker's queue is `scan_gpu`, the error tells the user which TaskQueue name to write", () => {
   const table = buildRouteTable([{ name: 'gpu', queueName: 'scan_gpu', connection: 'arpeggio', routes: [] }]);
   const found = resolveQueue(table, { task: 'scan', queue: 'scan-gpu' });
   const message = found.ok ? '' : found.error.message;

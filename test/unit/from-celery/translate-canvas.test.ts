@@ -113,7 +113,7 @@ describe('when a Celery canvas is translated to a Workflow, the options of a sig
     });
   });
 
-  test('that a Workflow cannot express get one warning each, with the place of their first use', () => {
+  test('get one warning each if a Workflow cannot express them, and the warning says where the option is first used', () => {
     const odd = { colour: 'red', shadow: 'x', task_id: 'mine', eta: '2030-01-01T00:00:00' };
     expect(translated(chain([sig('a', [1.5], { options: odd }), sig('b', [], { options: odd })])).warnings).toEqual([
       expect.stringContaining('canvas.tasks[0] has the option colour'),
@@ -123,7 +123,7 @@ describe('when a Celery canvas is translated to a Workflow, the options of a sig
     ]);
   });
 
-  test('that are Celery stamps are returned separately, with one warning that the YAML omits them', () => {
+  test('are returned separately if they are Celery stamps, with one warning that the YAML omits them', () => {
     const options = { user: 'u1', stamped_headers: ['user'] };
     const { spec, stamps, warnings } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
     expect({ spec, stamps, warnings }).toEqual({
@@ -148,7 +148,7 @@ describe('when a Celery canvas is translated to a Workflow, callbacks and errbac
     });
   });
 
-  test("of a chord's body are split: the errbacks move to the whole chord, because Celery also calls them when the header fails", () => {
+  test("are split on a chord's body: callbacks stay there, and errbacks move to the whole chord so that a failed header calls them too", () => {
     const body = sig('b', [], { options: { link: [on], link_error: [off] } });
     expect(specOf(chord([sig('h')], body))).toEqual({
       chord: { header: [{ task: 'h' }], body: { task: 'b', link: [{ task: 'on' }] } },
@@ -273,7 +273,7 @@ describe('a part of a Celery canvas that a Workflow cannot express', () => {
     expect(refusal(text)).toContain(says);
   });
 
-  test('gets a warning if it is a float such as 1.0, which would become an integer, and all numbers keep their digits', () => {
+  test('gets a warning if it is a float such as 1.0, which a YAML Workflow would pass to the task as an integer', () => {
     const { spec, warnings } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
     expect(JSON.stringify(spec)).toBe('{"task":"a","args":[1.50,1.0,9007199254740993]}');
     expect(warnings).toEqual([

@@ -125,7 +125,7 @@ describe("generating TaskQueues from a Celery app's settings", () => {
     expect(warnings).toEqual([expect.stringContaining('lacks queue_arguments')]);
   });
 
-  test('globs that are already in the order in which TaskQueues match them get no warning', () => {
+  test('globs in `task_routes` get no warning if the more specific glob comes first, since TaskQueues then route tasks the same way', () => {
     expect(translated({ 'a.b*': 'other', 'a.*': 'one', 'c.*': 'one' }).warnings).toEqual([]);
   });
 

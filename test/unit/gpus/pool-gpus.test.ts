@@ -86,7 +86,7 @@ test.each([
     undefined,
   ],
 ])(
-  "a pool's GpusUsable condition and GPU utilization report only what its workers could verify, given %s",
+  "a pool's status reports its GPUs as usable only if a current worker has tested them, given %s",
   (_, situation, reason, unknownBecause) => {
     const gpus = observe(situation).gpus!;
     expect([judgeGpusUsable(gpus).reason, gpus.unknownBecause]).toEqual([reason, unknownBecause]);
@@ -120,7 +120,7 @@ describe('a worker pod whose GPU is reported as unhealthy only by the device plu
     expect([seen.closedSlots, cordonsOf(seen), seen.gpus?.faults[0]?.takesTasks]).toEqual([undefined, [], true]);
   });
 
-  test("gets no more tasks and counts as no capacity if the GPU check is set to `Require`, even as the pool's only pod", () => {
+  test("gets no more tasks if the pool requires healthy GPUs (`check: Require`), even if it is the pool's only pod", () => {
     const seen = observe({ ...lost, accelerator: { check: 'Require' } });
     expect([seen.closedSlots, cordonsOf(seen), seen.pods]).toEqual([4, ['a'], []]);
   });
@@ -160,8 +160,11 @@ test.each([
   ],
   ['pods that had no GPU so far', {}, running({ image: 'a:1' }), true],
   ['pods that have the variable', {}, running({ ...oldWorker, env: [{ name: 'ARPEGGIO_GPUS' }] }), true],
-])("the operator enables the workers' GPU check only for pools where it applies: %s", (_, spec, existing, isAsked) => {
-  const pool = { ...typeScriptPool, ...spec } as WorkerPoolSpec;
-  const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);
-  expect(JSON.stringify(desired).includes('ARPEGGIO_GPUS')).toBe(isAsked);
-});
+])(
+  'the operator tells workers to test their GPUs only in NVIDIA pools that have not opted out, and replaces no running pod for it: %s',
+  (_, spec, existing, isAsked) => {
+    const pool = { ...typeScriptPool, ...spec } as WorkerPoolSpec;
+    const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);
+    expect(JSON.stringify(desired).includes('ARPEGGIO_GPUS')).toBe(isAsked);
+  },
+);

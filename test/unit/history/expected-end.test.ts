@@ -63,7 +63,7 @@ describe('the estimated end time of a workflow run', () => {
   });
 });
 
-test('a workflow run with cached results contributes only the durations of its later steps to the end time estimates of future runs', () => {
+test('steps whose results came from the cache are not used to estimate when future workflow runs end, but the steps after them are', () => {
   const cache = { ttl: '1h' };
   const spec = { chain: [{ map: { task: 'embed', range: 2, cache } }, { task: 'index' }] };
   const ended = aRun(spec, { embed: [{ ...at(0), cached: true }, at(1, 1)], index: [at(6)] });
@@ -74,10 +74,10 @@ test('a workflow run with cached results contributes only the durations of its l
   expect(stepDurations(ended.view, ended.times).map(({ cached }) => cached)).toEqual([1, undefined]);
 });
 
-describe('for estimating end times, comparable workflow runs', () => {
+describe("when a workflow run's end time is estimated from earlier runs", () => {
   const shape = (spec: object): string | undefined => shapeOf(aRunView(spec).plan);
 
-  test('are recognised by their tasks and queues, not by their arguments', () => {
+  test('runs are comparable if they have the same tasks and queues, whatever their arguments', () => {
     const one = shape({
       chain: [
         { task: 'a', args: [1] },
@@ -96,13 +96,13 @@ describe('for estimating end times, comparable workflow runs', () => {
     expect(shape({ group: [{ task: 'a' }, { task: 'b', queue: 'gpu' }] })).not.toBe(one);
   });
 
-  test('must have maps of a similar size', () => {
+  test('a run whose map has 1,000 items is comparable to one with 1,100 items, but not to one with 100', () => {
     const map = (range: number): object => ({ map: { task: 'm', range } });
     expect(shape(map(1_000))).toBe(shape(map(1_100)));
     expect(shape(map(1_000))).not.toBe(shape(map(100)));
   });
 
-  test('record the times of only 24 steps, even in a chain of 500', () => {
+  test('the times of only 24 steps of a run are recorded, even in a chain of 500', () => {
     const { plan } = aRunView({ chain: Array.from({ length: 500 }, () => ({ task: 'a' })) });
     expect(new Set(milestonesOf(plan)).size).toBe(24);
   });

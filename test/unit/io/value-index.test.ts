@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { IndexedValueStore, ValueIndex } from '#io/values/redis/value-index.ts';
 
-test('a large result that is uploaded while its run is being deleted stays indexed, so that a later cleanup removes it', async () => {
+test('a large result that is uploaded to the object store while its workflow run is being deleted is still removed by a later cleanup', async () => {
   const entered = new Set<string>();
   const redis = {
     // The script that adds a run has it as its last argument.

@@ -3,7 +3,7 @@ import { S3ValueStore } from '#io/values/s3/s3-value-store.ts';
 import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
 import { checkValueStore } from '#operator/maintenance/check-value-store.ts';
 
-test('a healthy object store is probed rarely, and at once when a task is overdue', async () => {
+test('the operator probes a healthy object store only rarely, but probes it at once when a queue reports an overdue task', async () => {
   const probe = vi.spyOn(S3ValueStore.prototype, 'removeRun').mockResolvedValue(undefined);
   onTestFinished(() => probe.mockRestore());
   const diagnoses: object[] = [];

@@ -106,7 +106,7 @@ describe("the operator's configuration", () => {
     expect(parse).toThrow(name);
   });
 
-  test('is refused if the size limit of lists is below that of results, and the error gives the minimum', () => {
+  test('is refused if ARPEGGIO_MAX_LIST_BYTES is below ARPEGGIO_MAX_RESULT_BYTES, and the error gives the minimum', () => {
     const wanted = { ARPEGGIO_MAX_RESULT_BYTES: '4096', ARPEGGIO_MAX_LIST_BYTES: '4095' };
     expect(() => parseConfig({ ...least, ...wanted })).toThrow(/ARPEGGIO_MAX_LIST_BYTES is 4095, but .*4096, or more/);
     expect(parseConfig({ ...least, ...wanted, ARPEGGIO_MAX_LIST_BYTES: '4096' }).payloadLimits).toEqual({

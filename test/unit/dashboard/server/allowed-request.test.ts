@@ -15,7 +15,7 @@ describe('the dashboard server normalizes the path of a request, or rejects an u
     [`${shop}/workflows/%`, undefined],
     [`${shop}/workflows/a%5Cb`, undefined],
     [`${shop}/workflows/a%00`, undefined],
-  ])('%s gives %s', (path, plain) => {
+  ])('the path %s is normalized to %s (undefined if it is rejected)', (path, plain) => {
     expect(canonicalPath(path)).toBe(plain);
   });
 });

@@ -161,7 +161,7 @@ describe("the dashboard server rechecks the user's token every minute during a s
     expect(await ended).toBeUndefined();
   });
 
-  test('even while new namespaces appear more often than once a minute', async () => {
+  test('and detects an invalid token even while new namespaces appear more often than once a minute', async () => {
     let isGood = true;
     const workflows = new Workflows();
     const { clock, ended, stop } = open(workflows, { isTokenStillValid: () => Promise.resolve(isGood) });

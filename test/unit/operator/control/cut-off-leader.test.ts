@@ -46,7 +46,7 @@ describe("the leading operator's check of its fencing tokens in Redis", () => {
   };
 
   test.each(Object.entries(changes).map(([when, [state, change]]) => ({ when, state, change })))(
-    'reports $state when $when',
+    'tells whether another operator has taken over: it reports $state when $when',
     async ({ state, change }) => {
       const store = new MemoryRunStore({ push: nothing, nowMs: () => 0 });
       const shards = new Shards(store, 'leader');

@@ -125,7 +125,7 @@ test('a burst of TaskQueue changes reconciles each affected Workflow only twice:
   expect(runs.woken).toHaveLength(600);
 });
 
-test('deleting a running Workflow starts a search for orphaned runs, and deleting an ended one does not', async () => {
+test('deleting a running Workflow starts a search for leftover run state in Redis, and deleting an ended Workflow does not', async () => {
   const { workflows } = await aCluster();
   const searchSoon = vi.spyOn(OrphanedRuns.prototype, 'searchSoon');
   onTestFinished(() => searchSoon.mockRestore());

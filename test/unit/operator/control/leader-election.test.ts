@@ -87,7 +87,7 @@ describe('the leading operator', () => {
     expect(terms).toEqual([{ fromMs: 0, toMs: 10_000 + leaseTimes.renewWithinMs }]);
   });
 
-  test('is certain of its leadership only for as long as other operators consider it alive', async () => {
+  test('stops being certain that it leads within four seconds when its Lease renewals hang, although it does not step down yet', async () => {
     const { clock, server, terms, start, isCertain } = contend();
     await start();
     await clock.advance(10_500);
@@ -100,7 +100,7 @@ describe('the leading operator', () => {
     expect([certain, terms]).toEqual([[true, false, false], [{ fromMs: 0 }]]);
   });
 
-  test('does not lead on a Lease that was granted before a long pause of its process, but requests the Lease again', async () => {
+  test('does not start leading if the grant of its Lease arrives seconds late, but requests the Lease again', async () => {
     const { clock, server, terms, start } = contend();
     server.answersAfterMs = 4_500;
     await start();
@@ -151,12 +151,12 @@ describe('a standby operator', () => {
     expect(await heldMs(leaseTimes.retryIntervalMs * 1.2, 60_000)).toBeLessThan(5_000);
   });
 
-  test('gives the leader more time when its own check is late, since the leader may be overloaded too', async () => {
+  test('waits longer before taking over if its own timer fires late, since the leader may be overloaded too', async () => {
     const { heldMs } = await startStandby();
     expect(await heldMs(3_000, 20_000)).toBeGreaterThanOrEqual(20_000);
   });
 
-  test('gives the leader more time when the API server is slow to answer', async () => {
+  test('waits longer before taking over if the API server is slow to answer', async () => {
     const { server, heldMs } = await startStandby();
     server.tellsAfterMs = 2_000;
     expect(await heldMs(2_250, 15_000)).toBeGreaterThanOrEqual(15_000);

@@ -23,7 +23,7 @@ test("an object's reconcile does not wait behind the objects of another namespac
   expect(started.filter((key) => key.startsWith('loud'))).toEqual(keysOf('loud', 1_000));
 });
 
-test('a namespace whose reconciles hang blocks no other namespace, because a limited number of extra reconciles may run', () => {
+test("when one namespace's hanging reconciles use up a controller's concurrency, a limited number of extra reconciles still run for other namespaces", () => {
   const others = keysOf('x', 20).map((_, at) => `team-${at}/a`);
   const started = startedBy([...keysOf('loud', 10), ...others], { concurrency: 2, work: () => never });
   expect(started).toEqual(['loud/0', 'loud/1', ...others.slice(0, sparePermits)]);

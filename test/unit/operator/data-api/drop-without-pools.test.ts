@@ -32,7 +32,7 @@ function dropWhile(code: KubeErrorCode, done: string[]): Promise<unknown> {
   return new QueuedTasks(client, options).removeSelected(selection);
 }
 
-test('a data API whose older RBAC role cannot read pools still removes a task from its queue, and leaves recording the outcome to the operator', async () => {
+test('the data API still removes a task from its queue if an outdated RBAC role forbids it to read WorkerPools', async () => {
   const done: string[] = [];
   expect(await dropWhile('Forbidden', done)).toMatchObject({ items: [{ kind: 'QueuedTask' }] });
   expect(done).toEqual(['taken out']);

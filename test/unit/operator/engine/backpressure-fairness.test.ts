@@ -84,7 +84,7 @@ test.each([
   [20, 40],
   [5, 100],
 ])(
-  'two teams get equal shares even if `maxInFlight` or other queues leave them only %i of %i worker slots',
+  "two teams get equal shares of a queue's workers even if only %i of the %i worker slots are available to the queue",
   (slots, capacity) => {
     const ms = 600_000;
     expect(shareOfFirstTeam(slots, { b: ms, a: ms }, capacity)).toBeCloseTo(1 / 2, 1);

@@ -52,7 +52,7 @@ const loads = [1, 2, 12].flatMap((slots) => [
 ]);
 
 test.each(loads)(
-  'no queued message is overtaken for ever while $runs workflow runs of $tasks long tasks each overload $slots worker slots',
+  'no message waits indefinitely in its queue while $runs workflow runs of $tasks long tasks each compete for $slots worker slots',
   async ({ slots, runs, tasks }) => {
     const world = openWorld(slots);
     for (let at = 0; at < runs; at += 1) world.come(`run-${at}`, tasks);

@@ -52,7 +52,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(0);
   });
 
-  test('frees capacity when tasks end, and notifies the waiting run once', async () => {
+  test('lets a waiting run send more tasks when earlier tasks end, and notifies that run only once', async () => {
     wantAndTake(window, 'a', 20_000);
     window.recordEnded('a', queue, 3);
     window.recordEnded('a', queue, 4);
@@ -68,14 +68,14 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.heldBack()).toEqual(new Map());
   });
 
-  test('admits a single task at once, ahead of the 100,000 tasks of another run', () => {
+  test('lets a run with a single task send it at once, ahead of the 100,000 tasks of another run', () => {
     wantAndTake(window, 'large', 100_000);
     expect(window.grantAhead('large', queue, 46)).toBe(0);
     expect(wantAndTake(window, 'small', 1)).toBe(1);
     expect(window.grantAhead('small', queue, 1)).toBe(1);
   });
 
-  test('sends no task to the front of an empty queue, or ahead of messages that other clients sent', () => {
+  test("lets a small run's task jump the queue only if the queue is not empty and holds no messages from other clients", () => {
     expect(window.grantAhead('small', queue, wantAndTake(window, 'small', 1))).toBe(0);
     wantAndTake(window, 'large', 100_000);
     window.recordWaiting(queue, 1_000);
@@ -92,7 +92,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.grant('urgent', queue, 3, 500)).toBe(5);
   });
 
-  test('lets as many tasks wait as fast workers finished within the last 100 ms', async () => {
+  test('raises the limit for fast workers to the number of tasks that they finished within the last 100 ms', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [defaultPriority, 20_000]);
     window.recordEnded('a', queue, 400);
@@ -105,7 +105,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(0);
   });
 
-  test('frees the capacity of removed or lost messages, and does not take them as a sign of fast workers', async () => {
+  test('lets a run send more tasks when messages are removed or lost, but does not raise the limit as it would for fast workers', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [defaultPriority, 20_000]);
     window.recordRemoved('a', queue, 460);
@@ -125,7 +125,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(30);
   });
 
-  test('estimates the capacity of unknown workers from the number of messages that have left the queue', async () => {
+  test("sets the limit from the number of messages that have left the queue if the workers' concurrency is unknown", async () => {
     world.slots = undefined;
     expect(wantAndTake(window, 'a', 1_000)).toBe(64);
     window.recordWaiting(queue, 64);
@@ -134,7 +134,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(60);
   });
 
-  test('gives capacity that one run leaves unused to other runs, until the first run asks again', async () => {
+  test('lets other runs use the room in the queue that one run leaves unused, until that run asks to send again', async () => {
     wantAndTake(window, 'first', 46);
     want(window, 'stuck', [defaultPriority, 100]);
     want(window, 'busy', [defaultPriority, 100]);
@@ -148,7 +148,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(wantAndTake(window, 'stuck', 54)).toBeGreaterThan(0);
   });
 
-  test("notifies a run of free capacity even if the operator's process was paused in between", async () => {
+  test("tells a waiting run that the queue has room even if the operator's process was frozen for a moment", async () => {
     wantAndTake(window, 'first', 50);
     window.recordEnded('first', queue, 10);
     want(window, 'second', [defaultPriority, 1]);
@@ -177,7 +177,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(wantAndTake(window, 'b', 1_000)).toBe(41);
   });
 
-  test('stops counting tasks as held back when their run no longer wants to send them', () => {
+  test("stops counting a run's tasks as waiting in the operator once the run no longer asks to send them", () => {
     wantAndTake(window, 'a', 1_000);
     window.request('a', new Map([['cpu', new Map([[defaultPriority, 90]])]]));
     expect(window.heldBack()).toEqual(new Map([['cpu', 90]]));

@@ -24,7 +24,7 @@ function openWindow(lines: Partial<KeyedQueueLoad>) {
   return { window, take, fill };
 }
 
-test('on a queue with `perKey` limits, a map of a million blocked tasks sends only a bounded number, and other runs can still send tasks', () => {
+test("if a queue's per-key limits block all tasks of a map of a million items, only a bounded number are sent, and other runs can still send", () => {
   const { fill } = openWindow({});
   expect(fill('loud', 1_000_000)).toBe(maxParkedMessages + 10);
   expect(fill('quiet', 3)).toBe(3);
@@ -32,13 +32,13 @@ test('on a queue with `perKey` limits, a map of a million blocked tasks sends on
   expect(fill('also loud', 1_000_000)).toBe(72);
 });
 
-test('on a queue with `perKey` limits, a run may send thousands of tasks after a small first batch, so that all keys get their turn', () => {
+test('on a queue with per-key limits, a workflow run may send thousands of tasks to the broker, so that the tasks of every key get their turn', () => {
   const { take, fill } = openWindow({});
   expect([take('a', 5_046), take('a', 5_000)]).toEqual([46, 0]);
   expect(fill('a', 5_000, 5_000)).toBe(5_000);
 });
 
-test('on a queue with `perKey` limits, tasks without a key have the usual backpressure limit, and a large run does not block other runs', () => {
+test('on a queue with per-key limits, a workflow run may queue no more tasks without a key than on an ordinary queue', () => {
   expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
   const { window, fill } = openWindow({});
   fill('loud', 5_000, 5_000);
@@ -46,16 +46,16 @@ test('on a queue with `perKey` limits, tasks without a key have the usual backpr
   expect(fill('quiet', 3, 5_000)).toBe(3);
 });
 
-test('on a queue with `unique` but no `perKey`, the backpressure limit is raised only for tasks that cannot start yet', () => {
+test('on a queue that deduplicates tasks (`unique`), a workflow run may exceed the usual limit on queued tasks only with tasks that cannot start yet', () => {
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 5_000)).toBe(46);
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 0)).toBe(5_000);
 });
 
-test('when the messages that wait for a `perKey` limit take too much space, a run falls back to the usual backpressure limit', () => {
+test("when messages blocked by a queue's per-key limits take too much space, a workflow run may queue no more tasks than on an ordinary queue", () => {
   expect(openWindow({ isFull: true }).fill('a', 5_000)).toBe(46);
 });
 
-test('no task is sent to the front of a queue while the queue has `perKey` or `unique` settings', () => {
+test("a small workflow run's task does not jump to the front of a queue that has per-key limits or deduplication", () => {
   const { window, take } = openWindow({ isRoundRobin: false });
   take('large', 100_000);
   window.recordRemoved('large', 'q', 2);

@@ -10,7 +10,7 @@ test.each([
   [100_000, 20],
   [250_000, 20],
 ])(
-  'the operator pauses between processing cycles of only large workflow runs: a run of %i tasks pauses for %i ms',
+  'the operator waits briefly between rounds of work on a workflow run only if the run is large: a run of %i tasks waits %i ms',
   async (slots, cordonMs) => {
     const clock = new ManualClock();
     const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });
@@ -40,7 +40,7 @@ test("the operator interrupts its work on a small, constantly busy workflow run 
   expect(pace.endPass(1_500)).toBe(false);
 });
 
-test('the operator processes a large workflow run in shorter cycles with pauses only while a small run is active', async () => {
+test('the operator works on a large workflow run in smaller batches while a small run is active, and returns to full batches afterwards', async () => {
   const shared = { clock: new ManualClock(), narrowRunActivity: new NarrowRunActivity() };
   const { clock } = shared;
   const [wide, narrow] = [new PassPacer(shared), new PassPacer(shared)];

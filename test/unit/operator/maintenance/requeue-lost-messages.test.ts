@@ -54,7 +54,7 @@ test('requeuing the messages of many deleted pods leaks no event listeners on th
   client.disconnect();
 });
 
-test("when a worker's messages are requeued, a pod that was scaled down counts as stopped, and an evicted pod as a worker death", () => {
+test("when a pod's unacknowledged messages are requeued, an eviction is recorded as a worker death, and a scale-down as an intended stop", () => {
   const { world, hear } = watch();
   hear({ key: 'ml/scaled', previous: { metadata: metadata('scaled') } });
   hear({
@@ -101,7 +101,7 @@ test("a crashed worker's messages are requeued while its container waits to rest
   expect(world.retired).toEqual([['p', 'Died', 4]]);
 });
 
-test('a pod that was stopped while its broker was unavailable does not count as a worker death afterwards', async () => {
+test('a pod that was scaled down during a broker outage is recorded afterwards as an intended stop, and not as a worker death', async () => {
   const { world, bench, connection, hear, readFor } = watch();
   bench.close(ref);
   hear({ key: 'ml/scaled', previous: { metadata: metadata('scaled') } });
@@ -113,7 +113,7 @@ test('a pod that was stopped while its broker was unavailable does not count as 
   ]);
 });
 
-test('the tasks of a silent worker whose pod is unknown are not requeued while Redis refuses new clients', async () => {
+test('the tasks of a worker that stopped its heartbeats and has no known pod are not requeued while Redis refuses new clients', async () => {
   const { world, readFor } = watch();
   world.refusesClients = true;
   await readFor(20_000, [heldBy('far')]);

@@ -31,7 +31,7 @@ test('the cleanup of large results in the object store still runs regularly whil
   expect(looks).toBeLessThanOrEqual(12);
 });
 
-test("the cleanup of large results retries every 10 s for only a minute if a deleted run's state stays in Redis, and then slows down", async () => {
+test("if a deleted workflow run's state stays in Redis, the cleanup of its large results retries every 10 s for a minute, and then waits five minutes", async () => {
   const run = '0a1b2c3d-0000-4000-8000-000000000000';
   const scannedAtMs: number[] = [];
   const results = {

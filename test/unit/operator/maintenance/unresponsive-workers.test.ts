@@ -34,8 +34,9 @@ describe('the detection of a lost Kubernetes node', () => {
       want: true,
     },
     { why: 'one of which nothing is known', status: { phase: 'Unknown' }, want: true },
-  ])("decides from a pod's conditions whether the pod's node is lost: $why", ({ status, want }) =>
-    expect(isNodeLost({ ...pod, status })).toBe(want),
+  ])(
+    "treats a pod's node as lost only if the pod's status shows that the kubelet has stopped reporting: $why",
+    ({ status, want }) => expect(isNodeLost({ ...pod, status })).toBe(want),
   );
 });
 
@@ -83,7 +84,7 @@ function watch(namespace = 'ml') {
 }
 
 describe('an unresponsive worker that holds unacknowledged messages', () => {
-  test('keeps its messages for as long as its node responds, and is reported', async () => {
+  test('is reported as unresponsive, but its messages are not requeued as long as its node responds', async () => {
     const { world, pass, silent, beganMs } = watch();
     await pass(30);
     expect(silent.in('ml')).toEqual([]);
@@ -97,14 +98,14 @@ describe('an unresponsive worker that holds unacknowledged messages', () => {
     expect([silent.in('ml'), world.told]).toEqual([[], 2]);
   });
 
-  test('is left alone by the checks of another namespace that shares the same Redis', async () => {
+  test('is neither reported nor has its messages requeued on behalf of another namespace that shares the same Redis', async () => {
     const { world, pass, silent } = watch('other');
     Object.assign(world, { speaks: false, isNodeLost: true });
     await pass(600);
     expect([silent.in('ml'), world.retiredAfterS]).toEqual([[], []]);
   });
 
-  test('has its messages requeued once both it and its node have been silent for a minute, at a time reported in advance', async () => {
+  test('has its messages requeued once both the worker and its node have been silent for a minute', async () => {
     const { world, pass, silent, beganMs } = watch();
     world.speaks = false;
     await pass(40);

@@ -35,7 +35,7 @@ function environmentOf(...given: Parameters<typeof podOf>): Record<string, strin
 }
 
 describe('the pods of a Celery worker pool', () => {
-  test("are told the broker's names of the queues that set `inFlightRecord: Synchronous`", () => {
+  test('get the broker queue names of those TaskQueues that set `inFlightRecord: Synchronous` in an environment variable', () => {
     const specs: Record<string, object> = {
       cpu: { inFlightRecord: 'Batched' },
       io: { inFlightRecord: 'Synchronous', queueName: 'io.slow' },
@@ -117,9 +117,12 @@ describe('the pods of a Celery worker pool', () => {
     { pool: 'prefork' as const, seconds: 75 },
     { pool: 'threads' as const, seconds: 75 },
     { pool: 'gevent' as const, seconds: 135 },
-  ])('have a termination grace period of $seconds s with the Celery pool type $pool and a drainTimeout of one minute', ({ pool, seconds }) => {
-    expect(podOf({}, { pool }).terminationGracePeriodSeconds).toBe(seconds);
-  });
+  ])(
+    'have a termination grace period of $seconds s with the Celery pool type $pool and a drainTimeout of one minute',
+    ({ pool, seconds }) => {
+      expect(podOf({}, { pool }).terminationGracePeriodSeconds).toBe(seconds);
+    },
+  );
 
   test('have the ports and the probe of their pool', () => {
     const ports = [{ name: 'health', containerPort: 8080, protocol: 'TCP' as const }];

@@ -20,14 +20,14 @@ test.each<[string, object, string | undefined, ConnectionVersion, string]>([
   ['changes for any write if there is no key', { version: 'a/2' }, undefined, first, 'a/2'],
   ['changes if the template was rolled back to older data', {}, 'key', { ...first, connectionVersion: 'a/0' }, 'a/1'],
 ])(
-  'the pod annotation that restarts workers when their connection Secret changes %s',
+  "workers are restarted through a pod annotation when their connection Secret's data changes: the annotation %s",
   (_case, ...[changed, key, known, version]) => {
     const { connectionVersion } = connectionVersionFor({ ...connection, ...changed }, key, deploymentWith(known));
     expect(connectionVersion).toBe(version);
   },
 );
 
-test("the digest of a connection Secret on a Deployment depends on the operator's key and on which Secret it is, so its data cannot be guessed", () => {
+test('the hash of a connection Secret that is stored on a Deployment is keyed and differs per Secret, so that it cannot be used to guess passwords', () => {
   const digests = [
     first,
     connectionVersionFor(connection, 'other', undefined),

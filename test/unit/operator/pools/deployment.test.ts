@@ -109,7 +109,7 @@ describe('the Deployment of a worker pool', () => {
     ]);
   });
 
-  test('mounts optional keys of the connection Secret only if the Secret has them, and remembers which keys it mounts', () => {
+  test('mounts optional keys of the connection Secret, such as S3 credentials, only if the Secret has them', () => {
     const data = {
       broker: 'sentinel://s:26379/0',
       results: 'sentinel://s:26379/0',
@@ -126,7 +126,7 @@ describe('the Deployment of a worker pool', () => {
     expect(extraKeysIn(buildDeployment(aPool(), inputs) as unknown as Deployment)).toEqual([]);
   });
 
-  test('mounts the PersistentVolumeClaim for large arguments and results, and remembers which claim it mounts', () => {
+  test('mounts the PersistentVolumeClaim that the connection Secret names for large arguments and results', () => {
     const parsed = parseConnection({ broker: 'redis://r', results: 'redis://r', values: 'volume://large/a' });
     if (!parsed.ok) throw new Error(parsed.error.message);
     const { metadata, spec } = buildDeployment(aPool(), { ...inputs, ...mountsOf(parsed.value) });
@@ -259,7 +259,7 @@ describe("a worker pool's `accelerator` (GPU) setting", () => {
     expect(borne?.map(({ key }) => key).slice(0, 2)).toEqual(['nvidia.com/mig-1g.5gb', 'nvidia.com/gpu']);
   });
 
-  test('may be absent, and pods still tolerate an unreachable node for only 60 s unless the pool sets its own toleration', () => {
+  test('is not needed for the default 60 s toleration of an unreachable node, which pods get unless the pool sets its own', () => {
     const toleration = { key: 'node.kubernetes.io/unreachable', operator: 'Exists' as const };
     expect(podOf({}).tolerations).toEqual([{ ...toleration, effect: 'NoExecute', tolerationSeconds: 60 }]);
     expect(podOf({ tolerations: [toleration] }).tolerations).toEqual([toleration]);

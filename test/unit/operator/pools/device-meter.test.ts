@@ -109,7 +109,7 @@ describe('the busy GPU time of a pool whose workers report their total task time
     expect(seconds(meter.sample(pool, { pods: [] }, at(10)))).toEqual([busy, 10 * accelerator.count - busy, 0]);
   });
 
-  test("comes from the operator's periodic samples if it is unknown whether tasks ran concurrently", () => {
+  test("is estimated from the operator's periodic samples instead if the reported totals do not show whether tasks overlapped", () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, told(0, 2, 3), at(0));
     meter.sample(pool, told(8, 0, 3), at(4));

@@ -10,7 +10,7 @@ test.each([
   ['is named between its restarts', failed, named],
   ['is not named after it has recovered', { running: {} }, undefined],
 ])(
-  "an injected sidecar is named as a pod's failing container only while it keeps crashing: it %s",
+  "a pod's failure is blamed on an injected sidecar only while the sidecar keeps crashing: the sidecar %s",
   (_, state, expected) => {
     for (const name of ['worker', 'beat']) {
       const containerStatuses = [

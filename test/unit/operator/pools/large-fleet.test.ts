@@ -28,7 +28,7 @@ test('the operator matches many workers to their sets of unacknowledged messages
   expect(reads).toBeLessThanOrEqual(2 * uids.length);
 });
 
-test('callers that arrive during a scan of the broker share the next scan, even if the first fails', async () => {
+test('requests that arrive while the operator scans the broker are all answered by one further scan, even if the running scan fails', async () => {
   const first = Promise.withResolvers<number>();
   const scan = vi.fn<() => Promise<number>>().mockReturnValueOnce(first.promise).mockResolvedValue(2);
   const shared = new SharedScan(scan, Number);

@@ -27,7 +27,7 @@ test.each<[string, Pod, string, number, boolean]>([
   ['a claim is missing', unscheduled('0/2 nodes are available: persistentvolumeclaim "m" not found.'), '', 0, true],
   ['a claim is not bound yet', unscheduled('pod has unbound immediate PersistentVolumeClaims.'), '', 0, false],
 ])(
-  'a pod counts as failed only if the Secret or ConfigMap of a volume stays missing: %s',
+  "a pod that cannot mount a volume is reported as failed only if the volume's Secret or ConfigMap stays missing: %s",
   async (_case, ...[pod, note, seconds, fails]) => {
     const event = {
       metadata: { name: 'event' },

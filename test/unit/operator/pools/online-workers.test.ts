@@ -20,7 +20,7 @@ test('no pod counts as unresponsive while the broker cannot be read', () => {
   expect(online.correctReadiness({ pods: [pod] }, 0)).toEqual([pod]);
 });
 
-test('a running container whose worker has not reported to the broker counts as silent, whether or not Kubernetes calls it ready', () => {
+test('a running container is tracked as unresponsive while its worker has not reported to the broker, whether or not Kubernetes calls it ready', () => {
   const probed = { ...pod, name: 'probed', isReady: false, hasStarted: true };
   const pulling = { ...pod, name: 'pulling', isReady: false };
   const facts = new OnlineWorkers().correctReadiness({ pods: [pod, probed, pulling], reporting: nobody }, 0);

@@ -87,7 +87,7 @@ describe('the busy and free task slots of a worker pool', () => {
   });
 });
 
-test('a pool counts the slots that its own pods leave unused while a task suspected of killing workers runs alone', () => {
+test("a pool counts 7 of a pod's 8 task slots as unavailable while the pod runs only one task, which is suspected of crashing workers", () => {
   const leases = [
     { ...lease, slots: 8, room: 1 },
     { ...lease, podUid: 'of another', room: 1 },
@@ -102,7 +102,7 @@ test.each([
   ['Restarting', 0, undefined],
   ['Probation', 1, undefined],
 ])(
-  'a pool makes up for the idle slots of a pod that is out of service: state %s with %i of 8 slots busy needs %s substitute slots',
+  'a pool counts the idle task slots of a pod that is out of service as unavailable: state %s with %i of 8 slots busy gives %s',
   (state, busy, closed) => {
     const ejections = new Map([[lease.podUid, { state } as StoredEjection]]);
     const reading = { ...depths, taken: [], leases: [{ ...lease, slots: 8, busy }], ejections };
@@ -120,7 +120,7 @@ describe('the number of tasks that a worker pool scales for', () => {
       reading: { ...depths, taken: [], waiting: new Map<string, number>() },
       want: undefined,
     },
-  ])('comes from the latest reading of the broker: it $why', ({ reading, want }) => {
+  ])('is the number of waiting and running tasks last read from the broker: it $why', ({ reading, want }) => {
     expect(observe([], reading && { ...reading, leases: [] }).demand).toEqual(want);
   });
 });

@@ -146,7 +146,7 @@ describe('a worker pool that could not run its pods', () => {
       told: 2,
     },
   ] as const)(
-    'is remembered as stuck until something shows otherwise: it $why',
+    'stays recorded as stuck until one of its pods runs or its spec changes: it $why',
     ({ then, generation, isStuck, told }) => {
       const pools = new StuckPools();
       const heard: string[] = [];

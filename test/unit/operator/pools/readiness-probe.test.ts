@@ -26,16 +26,16 @@ test('a new pool gets a readiness probe that a busy worker cannot fail', () => {
   expect(periodSeconds * failureThreshold).toBeGreaterThan(365 * 86_400);
 });
 
-test('a pool whose old pods lack the readiness probe keeps them while it scales, and gets the probe for good with its next image', () => {
+test('adding a readiness probe in an operator upgrade replaces no running pods: a pool gets the probe with its next image, and then keeps it', () => {
   const passes = [built('a', 1), built('a', 5), built('b', 5), built('a', 5)];
   expect(probed(built('a', 1), ...passes)).toEqual([false, false, true, true]);
 });
 
-test('a pool whose old pods lacked the readiness probe gets the probe when it scales up from zero', () => {
+test('a pool that was created before the operator added readiness probes gets the probe when it scales up from zero', () => {
   expect(probed(built('a', 1), built('a', 0), built('a', 2))).toEqual([false, true]);
 });
 
-test('a pool whose old pods lack the readiness probe gets it at once if the first reconcile replaces those pods anyway', () => {
+test('a pool that was created before the operator added readiness probes gets the probe at once if its pods are being replaced anyway', () => {
   const celery = built('a', 1);
   Object.assign(celery.spec.template.spec!.containers[0]!, { startupProbe: {} });
   expect([probed(built('a', 1), built('b', 1)), probed(celery, built('a', 1))]).toEqual([[true], [true]]);

@@ -95,7 +95,7 @@ test.for([
   },
 );
 
-test("a rare task's failures are not blamed on a new release if another task, which has succeeded on that release, fails with the same error", () => {
+test("a pool's new release is not blamed for a task's failures if another task, which had succeeded on that release, now fails with the same error", () => {
   const shop = releasedPool();
   shop.run(2, '....ccc', 'frequent');
   shop.run(2, 'cccccc');
@@ -118,7 +118,7 @@ test("a pool's failing release is reported but not rolled back if it has been co
   expect(whyPool(shop.pool()).sentence).toContain('cannot undo the release by itself, because it had completed tasks');
 });
 
-test("a pool's release that follows a failing release is compared with the last release that worked", () => {
+test("if two releases of a pool fail in a row, the second one's task failure rate is compared with the last release that worked", () => {
   const shop = releasedPool(undefined, false);
   shop.run(2, 'x'.repeat(100));
   shop.release(3);

@@ -71,7 +71,7 @@ describe('a pod whose worker has stopped renewing its lease in Redis', () => {
   });
 
   test.each([{ refusal: {} }, { refusesClients: true }])(
-    'is given 40 s after a Redis fault before another pod is added in its place: %j',
+    'is not replaced by an extra pod during a Redis fault or for 40 s afterwards: %j',
     (fault) => {
       const at = watchPool();
       at(0, online);

@@ -69,7 +69,8 @@ describe("the exit of a deleted pod's worker", () => {
       want: 'Stopped',
     },
     { why: 'left without a container state', pod: { metadata: { name: 'p' } }, want: 'Stopped' },
-  ])('counts as either an intended stop or a death: a worker that was $why counts as $want', ({ pod: gone, want }) =>
-    expect(workerEndOf(gone)).toBe(want),
+  ])(
+    'is classified as either an intended stop or an unexpected death: a worker that was $why is classified as $want',
+    ({ pod: gone, want }) => expect(workerEndOf(gone)).toBe(want),
   );
 });

@@ -80,7 +80,7 @@ test.each([
   },
 );
 
-test('a task that is not registered in one pool scales another pool of the queue up from zero, until that pool rejects the task too', () => {
+test('when one pool rejects a task as unregistered, another pool of the same queue scales up from zero to try it, until that pool rejects it too', () => {
   const atZero = { name: 'b', image: 'others:1', spec: { autoscaling: { maxReplicas: 3 } } };
   const asked = [{ queue: 'default', task: 'x', podUid: 'p1', atMs: 0 }];
   const { pools, deps } = world({ pods: one }, atZero);

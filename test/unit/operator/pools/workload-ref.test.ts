@@ -297,11 +297,14 @@ describe('the Celery command of the Deployment that a pool copies (`workloadRef`
     [commandOf('celery -A billing worker'), 'runs the app billing, but the pool runs shop'],
     [commandOf('celery -A shop worker -B'), 'also runs Celery beat'],
     [commandOf('celery -A shop beat'), 'instead of a worker'],
-  ])("is reported if it disagrees with the pool's spec: %j gives %s", (container, says) => {
-    expect(problemOf({ container })).toEqual(says && expect.stringContaining(says));
-  });
+  ])(
+    "is reported as a problem if its app, queues or mode disagree with the pool's spec: %j gives %s",
+    (container, says) => {
+      expect(problemOf({ container })).toEqual(says && expect.stringContaining(says));
+    },
+  );
 
-  test("is reported when its concurrency changes, until the pool's spec is edited", () => {
+  test("is reported as a problem when its concurrency changes to differ from the pool's, until the pool's spec is edited", () => {
     const changed = { container: commandOf('celery -A shop worker -c 8'), status: { workload: statusOf() } };
     expect(problemOf(changed)).toContain('asks for 8, but spec.concurrency is 4');
     expect(problemOf({ ...changed, status: { workload: statusOf(changed) } })).toBeDefined();

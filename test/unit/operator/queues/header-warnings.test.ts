@@ -20,7 +20,7 @@ test.each([
   ['a', 20, ['HeaderPreventsMerging']],
   ['removed', 20, []],
 ])(
-  'a queue warns once a header has kept 20 calls of a `unique` task from being deduplicated: task %s, %i calls, warnings %j',
+  'a queue warns once 20 calls of a task were not deduplicated only because a message header differed: task %s, %i calls, warnings %j',
   (task, calls, reasons) => {
     const lines = { separatedByHeader: { [task]: { header: 'sent_at', calls } } };
     expect(findHeaderWarnings({ unique: [{ task: 'a' }] }, lines, undefined).map(({ reason }) => reason)).toEqual(
@@ -34,7 +34,7 @@ test.each([
   ['0.4.0', { knowsKeys: true }, 1],
   ['0.5.0', { knowsKeys: true, keyRulesVersion: 2 }, 2],
 ])(
-  "the operator reads from a worker's lease which version of `perKey` and `unique` the worker supports: Arpeggio %s",
+  "the operator reads from a worker's heartbeat record which version of per-key limits and deduplication the worker supports: Arpeggio %s",
   (_, fields, version) => {
     const [lease] = parseLeases(['pod', JSON.stringify({ slots: 1, busy: 0, ...fields })]);
     expect(lease?.keyRulesVersion).toBe(version);

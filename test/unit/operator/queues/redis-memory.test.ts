@@ -108,7 +108,7 @@ test.each<[string, boolean, Partial<ClientsReading>[]]>([
   },
 );
 
-test("every memory reading of the broker's and the results' Redis reaches the metrics, but the status condition changes at most once a minute", async () => {
+test('the metrics show every measurement of Redis memory usage, but the status condition on Redis memory changes at most once a minute', async () => {
   const ref = { namespace: 'ml', name: 'arpeggio' };
   const [redisMemory, redisMemoryVerdicts] = [new ConnectionFindings<never>(), new ConnectionFindings<Verdict>()];
   const client = (usedMiB: number) => ({ usedMiB, memory: () => Promise.resolve(null) });

@@ -12,7 +12,7 @@ test.each<[string, object, { queueNames?: string[]; sends?: 'True' | 'False' }, 
   ['nowhere if its last run could not be sent', { error: 'TypeError' }, {}, []],
   ['nowhere while no beat sends', { queue: 'gpu' }, { sends: 'False' }, []],
 ])(
-  'the autoscaler expects the next task of a Celery beat entry only if it knows the queue: it is expected %s',
+  "the autoscaler forecasts the next task of a Celery beat entry only if it knows the task's queue: the task is expected %s",
   (_where, more, { queueNames = ['cpu'], sends = 'True' }, work) => {
     const beat = beatStatusOf(beatEntriesOf({ nightly: JSON.stringify({ ...cursor, ...more }) }));
     const shop = pool('shop', { beat, conditions: [condition('BeatSending', sends, '')] });

@@ -10,7 +10,7 @@ test.each([
   ['do not count if they return, as after a sample', [3, 1, 3, 3], 0, undefined],
   ['do not count if a worker reports them late', [3, 1, 1, 1], 2, undefined],
 ])(
-  'the operator infers expired tasks from a RabbitMQ queue that shrinks without a worker: the missing tasks %s',
+  'the operator infers that tasks have expired when a RabbitMQ queue without workers gets shorter: the missing tasks %s',
   (_outcome, lengths, taken, count) => {
     const expired = new ExpiredTasks();
     const shown = lengths.map((waiting, second) => {

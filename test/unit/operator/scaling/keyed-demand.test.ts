@@ -45,7 +45,7 @@ const sourcesOf = (seen: Seen): DemandSources => {
   return { reading: readingOf(seen), poolKeyOf: () => 'ml/a', stuckOf: () => undefined, taskMsOf: () => undefined };
 };
 
-describe('the autoscaling demand of a queue with `perKey` or `unique`', () => {
+describe('for a queue with per-key limits or deduplication, the number of tasks that the autoscaler scales for', () => {
   test.each<Seen & { why: string; waiting: number; held?: number; tasksPerSlot?: number }>([
     { why: 'is none before anything is sorted', waiting: 0 },
     { why: 'is what can begin while the rest is being sorted', lines: { startable: 3 }, waiting: 3 },
@@ -93,7 +93,7 @@ describe('the autoscaling demand of a queue with `perKey` or `unique`', () => {
     },
   );
 
-  test("also scales a pool with workers of version 0.4.0, as long as they support the queue's settings", () => {
+  test("is also used for a pool with workers of version 0.4.0, as long as they support the queue's settings", () => {
     const own = poolOf('a');
     const sources = { ...sourcesOf({ lines: { startable: 8 } }), keyRulesVersionOf: () => 1 };
     expect(findDemand(own, [own], sources)).toMatchObject({ waiting: 8 });
@@ -103,7 +103,7 @@ describe('the autoscaling demand of a queue with `perKey` or `unique`', () => {
     { version: 0, spec: mutex },
     { version: 1, spec: { perKey: { ...mutex.perKey, strictOrder: true } } },
   ])(
-    "goes to the pool whose workers support the queue's settings, while an older pool (feature version $version) keeps one pod",
+    "is assigned to the pool whose workers support the queue's settings, while an older pool (feature version $version) keeps one pod",
     ({ version, spec }) => {
       const pools = [poolOf('a'), poolOf('b')];
       const sources = {
@@ -123,7 +123,7 @@ describe('the autoscaling demand of a queue with `perKey` or `unique`', () => {
     expect(findDemand(own, [own], { ...sources, reading })).toMatchObject({ waiting: 1 });
   });
 
-  test('assumes that forecast tasks all have the same key', () => {
+  test('is computed as if all tasks that are forecast but not yet sent had the same key', () => {
     const own = poolOf('a');
     expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([
       { elsewhere: 0, maxStarts: 1 },
@@ -162,7 +162,7 @@ test.each([
   },
   { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
 ])(
-  "stored `perKey` settings are kept only if another namespace's TaskQueue of that name may use them (kept: $stay): its connection $why",
+  "per-key limits in Redis that no TaskQueue of this namespace sets are kept only if another namespace's queue may use them (kept: $stay): its connection $why",
   ({ state, stay }) => {
     const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
     const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };
@@ -177,7 +177,7 @@ test.each([
   },
 );
 
-describe('the version of the `perKey` and `unique` features that a pool supports', () => {
+describe("the version of per-key limits and deduplication that a pool's workers support", () => {
   const pods = ['p', 'r'].map((uid): Pod => ({ metadata: { name: uid, uid }, status: { phase: 'Running' } }));
   const old = { podUid: 'p', slots: 1, busy: 0 };
   const [first, current] = [
@@ -196,7 +196,7 @@ describe('the version of the `perKey` and `unique` features that a pool supports
     { why: 'is forgotten when the spec changes', status: { ...status, observedGeneration: 0 }, version: 2 },
     { why: 'is the current one at zero Celery pods', status, spec: { runtime: 'Celery', image: 'app' }, version: 2 },
   ])(
-    "comes from its workers' reports or from its status: it $why",
+    "is taken from the workers' reports, or from the pool's status if no worker runs: the version $why",
     ({ leases = [], version, ignoresHeaders = false, ...own }) => {
       const pool = { ...poolOf('a').pool, ...own } as WorkerPool;
       expect(keyRulesVersionOf(pool, pods, leases)).toBe(version);

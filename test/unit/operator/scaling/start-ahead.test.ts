@@ -101,7 +101,7 @@ describe('when a pool starts pods ahead of expected tasks (`startAhead`) and the
     expect(live(50, (second) => ({ ...pipeline(second), isUnwritten: second < 40 })).sizes).toEqual(['41: 1']);
   });
 
-  test('the pod counts as used even if its task starts and ends between two readings of the queue', () => {
+  test('the early pod is recorded as used even if its task starts and ends between two polls of the queue', () => {
     const { sizes, outcomes } = live(200, (second) =>
       second < 90 ? pipeline(second) : { taken: Number(second > 92) },
     );
@@ -114,7 +114,7 @@ describe('when a pool starts pods ahead of expected tasks (`startAhead`) and the
     expect([until(50), until(92)]).toEqual([90_000, 92_000]);
   });
 
-  test('an idle pod is kept if the next task is expected soon, and removed before a long pause', () => {
+  test('an idle pod is kept if the next task is expected soon, and is removed if the next task is a long way off', () => {
     const twice = (again: number) => (second: number) =>
       second < again ? { tasks: Number(second < 10), expected: [work(again)] } : { tasks: 1 };
     expect(live(170, twice(160)).sizes).toEqual(['0: 1']);

@@ -154,7 +154,7 @@ describe('a pool with `verifyTemplate`', () => {
       ends: 'ScaledToZero',
     },
   ])(
-    'tries a new pod template with one pod even when there are no tasks: the setting $why',
+    'tests a new pod template by starting one pod even when there are no tasks: `verifyTemplate` $why',
     ({ steps, pods, ends }) => {
       for (const restarts of [false, true]) {
         const { seen } = follow(steps, restarts);

@@ -77,13 +77,13 @@ test('a permanent backlog of canvases in a queue delays the start of their Workf
   expect(await reconcile()).toBe('Starts');
 });
 
-test('a burst of canvases does not delay the start of Workflows in a namespace that has a queue with `perKey` limits', async () => {
+test('Workflows start without waiting for the operator to read a whole burst of canvases if their namespace has a queue with per-key limits', async () => {
   const { read, reconcile } = operatorWith({}, { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } });
   await read(1_200);
   expect(await reconcile()).toBe('Starts');
 });
 
-test('Workflows stop waiting for the rest of a burst of canvases once the operator has to postpone one of its messages', async () => {
+test("Workflows start without waiting for the operator to read a whole burst of canvases if one of the burst's messages cannot be processed yet", async () => {
   const { read, reconcile } = operatorWith({});
   await read(1_200, { isDeferred: true });
   await read(1_200);
@@ -95,7 +95,7 @@ test.each([
   [1_200, { maxRunning: 500 }],
   [1_200, { workflowAfter: '10s' }],
 ])(
-  "Workflows start without waiting for the rest of a burst if the burst is small or the queue's settings rule it out: %i canvases, %j",
+  'Workflows start without waiting for a whole burst of canvases to be read if it is small, or the queue sets `maxRunning` or `workflowAfter`: %i canvases, %j',
   async (waiting, canvases) => {
     const { read, reconcile } = operatorWith(canvases);
     await read(waiting);
@@ -103,7 +103,7 @@ test.each([
   },
 );
 
-test('the operator reads a larger batch of canvases from a queue only while it may create a Workflow object for each of them', async () => {
+test('the operator reads no more canvases from a queue in one batch than the limit on running Workflows still has room for', async () => {
   const { read } = operatorWith({});
   expect([await read(1_200), await read(1_200, { live: 80 })]).toEqual([32, 20]);
 });

@@ -46,7 +46,7 @@ test.each<{
   },
   { why: 'a Workflow would wait for memory', load: { unadmitted: 1 }, room: { lacksMemory: true, workflows: 0 } },
 ])(
-  'the operator limits how many canvases it starts from a queue: $why',
+  'the number of canvases that the operator may start from a queue depends on the runs already in progress: $why',
   ({ canvases = {}, load, owesRecords = false, kind = 'Any' as const, room }) => {
     const loads = { objects: emptyRunCounts(), objectless: { ...emptyRunCounts(), ...load }, owesRecords };
     expect(capacityOf(queueWith(canvases), loads, kind)).toMatchObject(room);
@@ -66,7 +66,7 @@ test.each([
   },
 );
 
-test('a run that lent its place under `maxRunning` to nested canvases can lend it again only after the last of them has ended', () => {
+test("a run whose child canvases use its place under the queue's `maxRunning` limit admits no other child until all of those have ended", () => {
   const lent = new PermitLoans();
   lent.lend('outer', 'middle');
   lent.lend('middle', 'inner');
@@ -76,7 +76,7 @@ test('a run that lent its place under `maxRunning` to nested canvases can lend i
   expect(lent.isFree('outer')).toBe(true);
 });
 
-test('searches for nested canvases in full queues share a memory limit, and a queue whose search was cut short warns about it', async () => {
+test('the operator uses bounded memory to search backlogged queues for canvases sent by running tasks, and a queue warns if its search was incomplete', async () => {
   const deps = {
     config: { memoryBytes: 16_000 },
     timers: { nowMs: () => 0 },
@@ -128,7 +128,7 @@ function quorumQueue() {
   return { state, giveBack, held, search: () => held.search({ fromStart: false, fetchesMore: true }) };
 }
 
-test('a search of a full RabbitMQ queue returns a waiting canvas only once, and again after the channel has broken', async () => {
+test("repeated searches of a RabbitMQ queue's backlog return a waiting canvas only once, unless the channel breaks and the canvas is redelivered", async () => {
   const { giveBack, search } = quorumQueue();
   expect([(await search()).deliveries.length, (await search()).deliveries.length]).toEqual([1, 0]);
   await giveBack();

@@ -66,7 +66,7 @@ test('two operators that read the same canvas from a queue create only one run',
   await expect.poll(() => namesOf(one)).toEqual(['a', 'b']);
 });
 
-test('a Workflow object that another leader created for a run stored only in Redis starts no second run, unless the stored run is gone', async () => {
+test('if a previous leader created a Workflow object for a run that existed only in Redis, the new leader continues that run instead of starting another', async () => {
   const [store, objects] = [new MemoryCanvasRunStore(), new Map<string, object>()];
   const [one, other] = [await operate(store), await operate(store, objects)];
   await add(one, 'a');
@@ -93,7 +93,7 @@ test('the cancellation of a run that is stored only in Redis is written again af
   }
 });
 
-test('runs without a Workflow object that the operator abandons while disconnected are removed from Redis when it reconnects', async () => {
+test('workflow runs that exist only in Redis, and that the operator gives up during a Redis outage, are deleted when it reconnects', async () => {
   const store = new MemoryCanvasRunStore();
   await add(await operate(store), 'a');
   const shelf = new LiveCanvasRuns({
@@ -113,7 +113,7 @@ test('runs without a Workflow object that the operator abandons while disconnect
   expect(await store.uids()).toEqual([]);
 });
 
-test('garbage collection spares a run without a Workflow object if its record is still stored, or if its Redis cannot be read', async () => {
+test('garbage collection keeps the state of a run that has no Workflow object if Redis still lists the run, or if that Redis cannot be read', async () => {
   const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await Promise.all([add(runs, 'ended'), add(runs, 'live')]);

@@ -25,7 +25,7 @@ function waitUntil(
   for (let nowMs = fromMs; nowMs < untilMs; nowMs += 10_000) inquiries.next(pools, nowMs);
 }
 
-test("a pool at zero pods is started again to report its app's task routes if the earlier canvas is gone, or an hour after a failed try", () => {
+test("to learn a Celery app's task routes, the operator starts a pod in an empty pool again for a new canvas, or an hour after a failed try", () => {
   const inquiries = new RoutingProbes();
   inquiries.next([cpu], 0);
   expect(inquiries.next([cpu], podStartTimeoutMs)).toEqual({ waitsFor: cpu.pool, isNew: true });

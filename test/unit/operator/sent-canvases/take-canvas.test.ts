@@ -68,7 +68,7 @@ test('a malformed signal message for a Workflow is logged as a rejected signal, 
   });
 });
 
-test("if creating a canvas's Workflow got no answer, the operator retries it even at the Workflow limit, instead of running the canvas without one", async () => {
+test("if the API call that creates a canvas's Workflow gets no answer, the operator repeats it, even if the limit on Workflows has since been reached", async () => {
   const [created, added]: [unknown[], unknown[]] = [[], []];
   const call = (request: unknown) => Promise.reject(new Error(`no answer to call ${created.push(request)}`));
   const deps = {
@@ -101,7 +101,7 @@ test("if creating a canvas's Workflow got no answer, the operator retries it eve
   expect([created.length, added]).toEqual([2, []]);
 });
 
-test('a short message counts against the size limit for large canvases if its canvas expands to a large Workflow', () => {
+test('a canvas counts against the limit on total canvas size by the size of its Workflow, even if its Celery message is much smaller', () => {
   const members = Array.from({ length: 15 }, () => sig('a'));
   const text = runMessage({ ...group(members), args: ['x'.repeat(100_000)] });
   expect(largeBytesOf(workflowOf(readCanvas(text, canvasParseContext)))).toBeGreaterThan(1_500_000);

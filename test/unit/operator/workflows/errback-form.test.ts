@@ -14,7 +14,7 @@ test.each([
   { workers: 'a TypeScript pool', pools: [poolOf('TypeScript'), poolOf('Celery', 'other')], carries: false },
   { workers: 'both, while one replaces the other', pools: [poolOf('TypeScript'), poolOf('Celery')], carries: true },
 ])(
-  'an errback is sent in a wrapper message only if Celery workers may receive it (for $workers: $carries)',
+  'the operator wraps an errback in a message that unmodified Celery workers can run only if they may consume the queue (for $workers: $carries)',
   ({ pools, carries }) => {
     const found = new NamespaceRoutes([queue], pools).find({ task: 'on_fail', queue: 'work' });
     expect(found).toMatchObject({ carriesErrbacks: carries });

@@ -9,7 +9,7 @@ test.each([
   { what: 'was deleted', now: undefined, forgotten: ['old'] },
   { what: 'was created again', now: workflow('new'), forgotten: ['old'] },
 ])(
-  'the operator drops its status-write state for a waiting Workflow only once that object is gone: drops $forgotten if it $what',
+  'the operator forgets its earlier status writes for a waiting Workflow only once that object is gone: it forgets $forgotten if the Workflow $what',
   async ({ now, forgotten }) => {
     const forgot: string[] = [];
     const writer = { writeIfDue: () => Promise.resolve({ written: false }), forget: (uid: string) => forgot.push(uid) };

@@ -4,7 +4,7 @@ import { PastTimesCache } from '#operator/reporting/history/past-times-cache.ts'
 
 const times = (seconds: number): readonly PastTimes[] => [{ seconds, ends: {} }];
 
-test("running Workflows with the same steps share one cached copy of earlier runs' step times, but each keeps its own steps' end times", () => {
+test('running Workflows with the same steps share one cached copy of the step durations of earlier runs, while each tracks its own progress', () => {
   const known = new PastTimesCache();
   known.add('a', 'etl', times(1));
   known.of('a')?.ends.set(3, 7);

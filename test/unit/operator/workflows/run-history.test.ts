@@ -85,7 +85,7 @@ test.each([
   },
 );
 
-test("a run's history record omits a parameter that is nested too deeply to serialize, and the spec, but is still written", async () => {
+test('a run with a parameter that is nested too deeply to serialize is still recorded in the history, without that parameter and the spec', async () => {
   const { redis, end } = historyOf();
   redis.isUp = true;
   const deep: unknown = JSON.parse(`${'['.repeat(50_000)}${']'.repeat(50_000)}`);

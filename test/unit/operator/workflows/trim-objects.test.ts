@@ -91,7 +91,7 @@ test('the cached summary of a large Workflow keeps its retry request, concurrenc
   expect(scheduledRunOf(cached)?.schedule.uid).toBe('uid');
 });
 
-test('the cached summary of a large Workflow keeps showResult, which hides its error messages from the history', () => {
+test("the cached summary of a large Workflow keeps `showResult: false`, so that the Workflow's error messages stay out of the run history", () => {
   expect(showsResult(trimWorkflow(workflowWith({ spec: { ...large, showResult: false } })))).toBe(false);
 });
 

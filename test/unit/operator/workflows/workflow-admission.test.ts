@@ -64,11 +64,11 @@ test("a Workflow that waits for its broker connection keeps its share of the ope
   expect(woken).toEqual([]);
 });
 
-test('a run that an earlier leader started without writing its status is resumed at once, even if the memory budget is used up', () => {
+test("a new leader at once resumes a workflow run that the previous leader had started, even if the operator's memory budget is used up", () => {
   expect(fullOperator(true).wait).toBeUndefined();
 });
 
-test("a waiting Workflow's map items count towards its memory estimate, so memory freed by one large map admits only one more", () => {
+test('when one Workflow with a large map frees operator memory, only one of the waiting Workflows with equally large maps starts', () => {
   const workflows = new CountingReflector<Workflow>(() => []);
   const woken: string[] = [];
   const deps = {

@@ -89,7 +89,7 @@ test("a Workflow's status is written promptly when its first task starts, also a
   expect(await isWritten({ ...running, done: 55, round: 2 })).toBe(true);
 });
 
-describe("an old field of a Workflow's status that the next status update omits", () => {
+describe("a field that is in a Workflow's status but missing from the operator's next status update", () => {
   const fields = Object.keys(workflowStatusSchema.shape);
 
   /** Writes `next` over a status that has every field. Returns the fields that are left. */
@@ -106,7 +106,7 @@ describe("an old field of a Workflow's status that the next status update omits"
     return left;
   }
 
-  test('is removed during a run, unless it is on the list of fields that must persist', async () => {
+  test('is removed while the Workflow runs, except for fields such as `startedAt` and `cost` that must persist', async () => {
     const kept = {
       'every status has them': ['observedGeneration', 'conditions', 'state'],
       'every status of a run has these counts': ['progress', 'done', 'total', 'running', 'failed'],
