@@ -32,7 +32,7 @@ test.each([
     prepare: 'pass',
   }),
 ])(
-  'a Celery app in a WorkerPool keeps its own entrypoint, and keeps storing results in its own result backend ($store)',
+  "a Celery app in a WorkerPool still runs its image's entrypoint script, and stores results in the app's own result backend ($store)",
   async ({ db, environment, prepare }) => {
     const [python, connection] = [
       await celeryPython(environment),

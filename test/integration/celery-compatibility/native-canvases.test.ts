@@ -52,7 +52,7 @@ async function shortcomings(
   return left.length === 0 ? [] : [`${formatCanvas(canvas)}: ${left.join(', ')}`];
 }
 
-test(`${count} random Celery canvases (seed ${seed}) end at least as well on Arpeggio's TypeScript worker as on a Celery worker`, async () => {
+test(`${count} random Celery canvases (seed ${seed}) have no worse outcome on Arpeggio's TypeScript worker than on a Celery worker`, async () => {
   const written = ['chord([t0, chord([t1], group(t2, t3))], t4)', 'chain(t0, group(t1, t2), t3, group(t4, t5))'];
   const canvases = [...randomCanvases(seed, count), ...written.map(parseCanvas)];
   const runs = new Map(canvases.map((canvas, i) => [`native-${i}`, canvas]));

@@ -163,7 +163,7 @@ test.concurrent.for<Pick<Kind, 'pool' | 'python'>>([
     { pool: 'solo', python: NEWEST_PYTHON },
   ),
 ])(
-  'a Celery worker awaits every coroutine, and no coroutine acts on behalf of another task ($pool pool, Python $python)',
+  'a Celery worker cancels the coroutines that an ended async task left running, and awaits async hooks ($pool pool, Python $python)',
   async (kind, context) => {
     const { evaluate, log } = await open(context, { ...kind, broker: 'Redis', app: endingsApp, concurrency: 1 });
     const cancelled = ['as_completed', 'gather', 'grandchild', 'wait'];

@@ -157,7 +157,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
       ]);
     });
 
-    test("the calls of a killed pod run in another pod, and a batch's run time is counted once, not for each call", async () => {
+    test('the unfinished calls of a killed pod run in another pod', async () => {
       const sentAtMs = Date.now();
       const lease = async () =>
         JSON.parse((await brokerKeysOf(connection).get(`arp:w:${podUid}.1`)) ?? '{}') as { workedMs: number };
@@ -230,7 +230,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
     });
 
     test.runIf(index === 0)(
-      'the WorkerPool warns about a task route in the Celery app until a TaskQueue declares the same route',
+      'the WorkerPool warns that the Celery app routes a task to a queue whose TaskQueue does not list that route, until the route is added',
       async () => {
         const condition = { kind: 'WorkerPool', namespace, name: 'cpu', type: 'SettingsSafe' } as const;
         const { message } = await untilCondition(cluster.api, { ...condition, reason: 'RoutesDiffer' });

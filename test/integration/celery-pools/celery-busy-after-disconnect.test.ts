@@ -74,7 +74,7 @@ test.each([
   },
 );
 
-test('a worker that lost its connection while its task runs still counts as busy', async () => {
+test('a worker that reconnected during a task is not killed as hung while that task still runs', async () => {
   // With a free slot, the worker waits for messages, and so notices the break.
   const [busy, idle] = await Promise.all([
     start('busy', { release: '5.2.7', concurrency: 2 }),

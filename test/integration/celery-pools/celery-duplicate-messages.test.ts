@@ -80,7 +80,7 @@ test("a chord's body is still sent if the worker that was about to send it died"
   await expect.poll(begun, within).toEqual(['second', "['second']"]);
 });
 
-test('with an old Celery, a member of a chord counts once although its second run has another result', async () => {
+test("on Celery 5.2, a chord's header task that runs twice with different results gives the chord's body only the second result", async () => {
   await redis.resultKeys().set(`${chordKey}.s`, 1);
   await redis.resultKeys().zadd(`${chordKey}.j`, 0, '[1, "m", "SUCCESS", "first"]');
   await startPod({ release: '5.2.7' }, member);

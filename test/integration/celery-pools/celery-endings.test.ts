@@ -159,7 +159,7 @@ const isInEveryRun = ({ pool, broker, isNative }: (typeof workers)[number]): boo
   pool === 'prefork' || (broker === 'Redis' && !isNative);
 
 test.concurrent.for(isFullRun ? workers : workers.filter(isInEveryRun))(
-  'however a task ends, it gets exactly one outcome and frees its place in the worker ($name, $pool, $broker)',
+  'however a task ends, it gets exactly one final state, and the worker can take another task ($name, $pool, $broker)',
   async ({ pool, broker, isNative }, context) => {
     const slots = pool === 'solo' ? 1 : 4;
     const worker = await open(context, broker, { pool, isNative, slots, requirements: withGreenPools });
@@ -172,7 +172,7 @@ test.concurrent.for(isFullRun ? workers : workers.filter(isInEveryRun))(
   },
 );
 
-test.concurrent('after a lost connection, an older Celery gives no task to a busy process', async (context) => {
+test.concurrent('after a lost broker connection, a Celery 5.6 worker gives no task to a child process that is still running another', async (context) => {
   await loseConnection(await open(context, 'Redis', { pool: 'prefork', isNative: false, slots: 4, release: '5.6.3' }));
 });
 
@@ -315,7 +315,7 @@ test.concurrent.for([
   { name: 'the task behind a suspect', first: asSuspect, second: {} },
   { name: 'a suspect behind another task', first: {}, second: asSuspect },
 ])(
-  'on RabbitMQ, a task suspected of crashing a worker shares the worker with no other task, even while Redis is down: $name waits',
+  'on RabbitMQ, a task suspected of crashing a worker never runs beside another task, even while Redis is down ($name waits)',
   async ({ first, second }, context) => {
     const { lab, ends } = await open(context, 'RabbitMQ', {
       pool: 'threads',

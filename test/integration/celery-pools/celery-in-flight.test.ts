@@ -92,7 +92,7 @@ test('the unacknowledged messages of a deleted pod return unchanged to the front
   expect(await server.brokerKeys().hlen('arp:books')).toBe(0);
 });
 
-test('messages that a container held before its restart count as abandoned, and can be requeued', async () => {
+test('messages that a worker container left unacknowledged before its restart are reported as abandoned, and run again once requeued', async () => {
   const { broker, start, send, begun, read } = lab();
   const pod = await start('pod-a');
   await send('wait', 'one');
@@ -129,7 +129,7 @@ test("an operator that starts after a pod has vanished requeues that pod's unack
   bench.end();
 });
 
-test('an operator does not count the workers of another cluster on the same Redis, but can find the tasks that they hold', async () => {
+test("an operator leaves another cluster's workers on the same Redis out of its unacknowledged message counts, but still finds their tasks by id", async () => {
   const { broker, start, send, begun, read } = lab();
   await start('pod-a', { cluster: 'there' });
   await send('wait', 'one');
@@ -248,7 +248,7 @@ test('a task with `retry.escalateTo` (retry on another queue) fails after the fi
   expect(await server.brokerKeys().llen('arp:dead:celery')).toBe(0);
 });
 
-test('a worker that the operator marks for removal finishes its task, and takes no other until the mark is lifted', async () => {
+test('a worker that the operator selects for scale-down finishes its task, and takes no other until the operator cancels the scale-down', async () => {
   const { client, broker, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2 });
   await send('wait', 'one');

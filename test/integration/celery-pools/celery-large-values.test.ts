@@ -97,7 +97,7 @@ describe.each(kinds)(
       expect(await resultOf(spec)).toEqual([[[3 * MIB, 0], 1], { named: 2 * MIB }]);
     });
 
-    test('records its worker image with a cached task result, as a TypeScript worker does', async () => {
+    test('stores the name of its container image with a cached task result, as a TypeScript worker does', async () => {
       const cached = { task: 'measure', immutable: true, cache: { ttl: '1h' } };
       await resultOf({ group: [cached, { ...cached, args: [1], queue: 'typescript' }] });
       const { entries } = await new RedisCacheStore({ ...resultsOf(connection), namespaceUid: 'test' }).page('0', 0);
@@ -129,7 +129,7 @@ describe.each(kinds)(
       },
     );
 
-    test('gets large values again in a retry, whose message has only the references', async () => {
+    test("gets the full large arguments again when a task retries, although the retry's message holds only references", async () => {
       expect(await resultOf({ chain: [make(2), { task: 'again' }] })).toEqual([2 * MIB, 1, true]);
     });
 

@@ -222,7 +222,7 @@ def main():
     print([path for path in sources if code_of(packed[path]) != code_of(sources[path])])
     print(sum(map(len, packed.values())) < 0.9 * sum(map(len, sources.values())))`;
 
-test("packing Arpeggio's Celery start-up script removes only comments and docstrings, and keeps the code's lines and columns", async () => {
+test("minifying Arpeggio's Celery start-up script removes only comments and docstrings, and keeps the code's line and column numbers", async () => {
   const modules = Object.entries(pythonSources())
     .filter(([path]) => !path.startsWith('pod_commands/'))
     .map(([path, source]) => [path.replace('__main__', 'entry'), source] as const);

@@ -88,7 +88,7 @@ const otherPrefork = inFullRun({ release: '5.2.7' }, { env: { START_METHOD: 'spa
 describe.each<Setup>([{ broker: 'Redis' }, ...inFullRun({ broker: 'RabbitMQ' }), ...otherPrefork])(
   'a Celery pod whose processes are slow to initialise (%j)',
   (setup) => {
-    test('gives a process tasks only once it has initialised, and lets a replacement process take as long as it needs', async () => {
+    test('gives a process tasks only once it has initialised, and does not kill a replacement process for initialising slowly', async () => {
       const worker = await start({ ...setup, spec: { concurrency: 2 } });
       const { pod, queue, write, read, lease, python, send, renewals, isReady } = worker;
       await eventually(() => read('began-2')).toBe('');

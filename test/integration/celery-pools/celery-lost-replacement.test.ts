@@ -20,7 +20,7 @@ test.concurrent.for<{ release: CeleryRelease; broker: string; db: number }>([
   { release: '5.2.7', broker: 'Redis', db: 1 },
   { release: '5.7.0', broker: 'RabbitMQ', db: 2 },
 ])(
-  'after `self.replace()`, a Workflow step fails if a replacement task vanishes, but waits if it is only slow (Celery $release, $broker)',
+  'after `self.replace()`, a Workflow step fails if the replacement task is lost with its worker, but waits if that task is only slow (Celery $release, $broker)',
   { timeout: 600_000 },
   async ({ release, broker, db }, { expect, onTestFinished }) => {
     const amqp = broker === 'RabbitMQ' ? rabbit.address : undefined;

@@ -92,7 +92,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(await workflows.callsOf('lone'), pod.output()).toEqual([{ id: 'lone', ...whole }]);
     });
 
-    test('gets the original exception in a Workflow created from a manifest only with `errbackException: Original`', async ({
+    test('gets a ChordError instead of the original exception in a Workflow created from a manifest, unless `errbackException: Original` is set', async ({
       expect,
     }) => {
       const callOf = async (run: string, more: object) => {

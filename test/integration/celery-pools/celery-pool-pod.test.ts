@@ -67,22 +67,25 @@ describe('the worker container of a Celery WorkerPool', () => {
         SettingsReplaced: ['broker_transport_options.global_keyprefix', 'broker_url', 'result_backend'],
       },
     },
-  ])('reports the settings of its app that would lose or hide tasks: $release', async (row) => {
-    const { release, settings, env, concerns } = row;
-    const pod = await startCeleryPod({
-      python: await celeryPython({ release }),
-      workdir,
-      connection: redis.connection(1),
-      celery: { app: 'shop' },
-      env: { SHOP_SETTINGS: JSON.stringify(settings).replaceAll('true', 'True'), ...env },
-    });
-    try {
-      const lease = (): Promise<string | null> => redis.brokerKeys(1).get(`arp:w:${pod.uid}.1`);
-      await expect.poll(lease, { timeout: 60_000 }).not.toBeNull();
-      const told = JSON.parse((await lease()) ?? '') as { concerns: object };
-      expect(told.concerns, pod.process.output()).toEqual({ AcknowledgedEarly: ['shop.pay'], ...concerns });
-    } finally {
-      await pod.stop();
-    }
-  });
+  ])(
+    'reports to the operator the app settings that could lose tasks or hide their results (Celery $release)',
+    async (row) => {
+      const { release, settings, env, concerns } = row;
+      const pod = await startCeleryPod({
+        python: await celeryPython({ release }),
+        workdir,
+        connection: redis.connection(1),
+        celery: { app: 'shop' },
+        env: { SHOP_SETTINGS: JSON.stringify(settings).replaceAll('true', 'True'), ...env },
+      });
+      try {
+        const lease = (): Promise<string | null> => redis.brokerKeys(1).get(`arp:w:${pod.uid}.1`);
+        await expect.poll(lease, { timeout: 60_000 }).not.toBeNull();
+        const told = JSON.parse((await lease()) ?? '') as { concerns: object };
+        expect(told.concerns, pod.process.output()).toEqual({ AcknowledgedEarly: ['shop.pay'], ...concerns });
+      } finally {
+        await pod.stop();
+      }
+    },
+  );
 });

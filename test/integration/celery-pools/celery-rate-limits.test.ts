@@ -21,7 +21,7 @@ const rows = [
 
 // With two slots, Celery's own worker takes messages until eight wait, and holds ten at most.
 test.concurrent.for(rows.map((row, db) => ({ ...row, db })))(
-  'tasks that wait for their Celery rate limit block no other task, are not blamed for a crash, and run once ($broker, $pool pool)',
+  'tasks that wait for their Celery rate limit block no other task, and run exactly once despite a lost connection ($broker, $pool pool)',
   { timeout: 180_000 },
   async ({ rabbit, pool, image, db }, { expect, onTestFinished }) => {
     const [client, name] = [server.client({ db }), `rate-${db}`];

@@ -123,7 +123,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       ['FAILURE', 'returns', /^noted$/, ["('returned',)", "('returned',)"]],
       ['SUCCESS', 'is replaced', /^noted$/, ["('replaced',)", "('replaced',)"]],
     ] as const)(
-      'a task that itself stores the state %s and then %s still gives its Workflow step the right outcome',
+      'a Workflow step gets the right outcome when its task stores the state %s itself and then %s',
       async ([state, then, value, calls], { expect }) => {
         const next = { task: 'note', args: [state + then] };
         const ended = await workflows.run({ chain: [{ task: 'says', args: [state, then], link: [next] }, next] });
@@ -133,7 +133,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
     );
 
     test.for(['pop', 'edit'])(
-      'a task that changes its chain other than by clearing it fails, and the error names the remedy: %s',
+      'a task that modifies `request.chain` instead of clearing it fails with ChainChanged, and the error recommends `self.replace` (%s)',
       async (how, { expect }) => {
         const ended = await workflows.run({ chain: [stop(how), note(how), note(how)] });
         expect(valueOf(ended)).toMatch(

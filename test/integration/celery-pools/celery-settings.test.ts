@@ -74,7 +74,7 @@ test.concurrent.for([
   },
   { how: 'forked, and told that it is not', own: {}, args: [], env: { FORKED_BY_MULTIPROCESSING: '1' } },
 ])(
-  "a worker process can read large arguments from storage and publish to the pool's broker when it is $how",
+  "a worker's child process can read large arguments from storage and publish to the broker when the process is $how",
   async (row, context) => {
     const volume = await mkdtemp(join(tmpdir(), 'arpeggio-values-'));
     context.onTestFinished(() => rm(volume, { recursive: true }));
@@ -109,7 +109,7 @@ test.concurrent.for([
   { release: '5.2.7', namespace: 'CELERY', spell: (name: string) => `CELERY_${name.toUpperCase()}` },
   { release: '5.6.3', namespace: 'celery', spell: (name: string) => `celery_${name}` },
 ] as const)(
-  "a WorkerPool's status reports how it treats the app's Celery settings (Celery $release, settings namespace $namespace)",
+  "a WorkerPool's status lists the app's overridden, conflicting and misspelt Celery settings (Celery $release, settings namespace $namespace)",
   async (row, context) => {
     const own = {
       worker_pool: 'threads',
@@ -143,7 +143,7 @@ test.concurrent.for([
   },
 );
 
-test.concurrent("a WorkerPool whose app has only supported settings reports AllSafe, and keeps failures for the app's `result_failure_expires`", async (context) => {
+test.concurrent("a WorkerPool reports AllSafe for an app with only supported settings, and failed results expire after the app's `result_failure_expires`", async (context) => {
   const own = { result_expires: 60, result_failure_expires: 604_800, worker_prefetch_multiplier: 1 };
   const { connection, condition, python } = await podWith(own, { pool: 'solo' }, context);
   context.expect(await condition()).toMatchObject({ status: 'True', reason: 'AllSafe' });

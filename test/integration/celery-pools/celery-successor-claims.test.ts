@@ -39,7 +39,7 @@ describe.each([
     { release: '5.7.0', concurrency: 2, redis: 'Valkey 9.1' },
   ),
 ])(
-  'a Celery worker that asks Redis in advance for the next task of its chain (Celery $release, concurrency $concurrency, $redis)',
+  "a Celery worker that asks Redis for a chain's next task while the current task still runs (Celery $release, concurrency $concurrency, $redis)",
   ({ release, concurrency, redis }) => {
     let options = {};
     beforeAll(async () => void (options = redis === 'Redis' ? {} : { server: await otherServerPath(redis) }));
@@ -92,7 +92,7 @@ describe.each([
         `from pods import app; assert app.control.${command}('celery', reply=True, limit=1, timeout=60)`,
       );
 
-    test('receives that task without an extra round trip, and delays no acknowledgement', async () => {
+    test('receives the next task without an extra round trip, and does not delay any acknowledgement', async () => {
       await start('a-1', 'a-2', 'a-3');
       for (const [step, next] of [
         ['a-1', 'a-2'],
@@ -116,19 +116,22 @@ describe.each([
     test.each([
       { id: 'b', message: 'of another sender', draft: {} },
       { id: 'c', message: 'that is a retry', draft: { parentId: 'c-1', retries: 1 } },
-    ])('takes no message $message from the queue while the worker is frozen', async ({ id, draft }) => {
-      await start(`${id}-1`, `${id}-2`);
-      process.kill(-pod.pid, 'SIGSTOP');
-      try {
-        await server.brokerKeys().lpush('celery', chain([`${id}-other`], draft));
-        await expect.poll(hasWaitingClaim, within).toBe(false);
-        expect([await queued(), await inFlight()]).toEqual([[`${id}-other`], [`${id}-1`]]);
-      } finally {
-        process.kill(-pod.pid, 'SIGCONT');
-      }
-      await expect.poll(begun, within).toContain(`${id}-other`);
-      await expectEachRanOnce(`${id}-1`, `${id}-2`, `${id}-other`);
-    });
+    ])(
+      "leaves a message $message in the queue while the worker's process is stopped by SIGSTOP",
+      async ({ id, draft }) => {
+        await start(`${id}-1`, `${id}-2`);
+        process.kill(-pod.pid, 'SIGSTOP');
+        try {
+          await server.brokerKeys().lpush('celery', chain([`${id}-other`], draft));
+          await expect.poll(hasWaitingClaim, within).toBe(false);
+          expect([await queued(), await inFlight()]).toEqual([[`${id}-other`], [`${id}-1`]]);
+        } finally {
+          process.kill(-pod.pid, 'SIGCONT');
+        }
+        await expect.poll(begun, within).toContain(`${id}-other`);
+        await expectEachRanOnce(`${id}-1`, `${id}-2`, `${id}-other`);
+      },
+    );
 
     test('keeps taking messages of other priorities during a slow task', async () => {
       proxy.lengthens = false;
@@ -148,7 +151,7 @@ describe.each([
     test.each([
       { id: 'e', state: 'the pod is cordoned', key: keys.cordon('pod'), write: ['SET', '1', 'PX', '600000'] },
       { id: 'f', state: 'the queue is paused', key: keys.traffic, write: ['HSET', 'celery', '1 0 0'] },
-    ])('leaves that task in its queue if $state in the meantime', async ({ id, key, write }) => {
+    ])('leaves the next task in its queue if $state in the meantime', async ({ id, key, write }) => {
       await start(`${id}-1`, `${id}-2`);
       const [command = '', ...values] = write;
       await server.brokerKeys().call(command, key, ...values);
@@ -158,7 +161,7 @@ describe.each([
       await expectEachRanOnce(`${id}-1`, `${id}-2`);
     });
 
-    test('takes no message through a request that is still pending on a broken connection', async () => {
+    test('runs each task once if its connection breaks while that request is still pending in Redis', async () => {
       await start('h-1', 'h-2');
       proxy.cut();
       await expect.poll(() => server.brokerKeys().exists(keys.voidedClaims('pod.1')), within).toBe(1);
@@ -166,7 +169,7 @@ describe.each([
       await expectEachRanOnce('h-1', 'h-2');
     });
 
-    test.runIf(isFullRun)('requeues that task if the reply from Redis never arrives', async () => {
+    test.runIf(isFullRun)('requeues the next task if the reply from Redis never arrives', async () => {
       await start('i-1', 'i-2', 'i-3');
       await open('i-1');
       // This claim follows an acknowledgement, which has been answered.
@@ -177,7 +180,7 @@ describe.each([
     });
 
     // After a further reconnect, Celery 5.2 would forget the `add_consumer`.
-    test('requeues that task unchanged if the worker stops consuming the queue in the meantime', async () => {
+    test('requeues the next task unchanged if the worker stops consuming the queue in the meantime', async () => {
       await start('g-1', 'g-2');
       await control('cancel_consumer');
       await open('g-1');
@@ -187,7 +190,7 @@ describe.each([
       await expectEachRanOnce('g-1', 'g-2');
     });
 
-    test('leaves that task to other workers if it shuts down in the meantime', async () => {
+    test('leaves the next task in the queue if the worker shuts down in the meantime', async () => {
       await start('j-1', 'j-2');
       const [exited, voided] = [once(pod.child, 'exit'), keys.voidedClaims('pod.1')];
       await server.brokerKeys().del(voided);

@@ -153,7 +153,7 @@ test.runIf(isFullRun).each(['Redis', 'RabbitMQ'])(
 );
 
 test.runIf(isFullRun)(
-  'with `remoteControl: Pool`, a WorkerPool without pods answers ping unless it is paused, and a restart clears earlier commands',
+  "with `remoteControl: Pool`, a WorkerPool that is scaled to zero still answers Celery's ping, unless the pool is paused",
   async () => {
     const pool = await openPool('Redis', 'json', 'Pod');
     expect(await pool.python(ping)).toBe('[]');

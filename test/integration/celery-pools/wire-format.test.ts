@@ -41,7 +41,7 @@ const noPools = {
   ofWorkers: () => new Map<string, string>(),
 };
 
-test("the operator uses a Celery app's custom priority queue names and compressed results, even after the app's last pod has stopped", async () => {
+test("the operator counts and sends messages under a Celery app's custom priority queue names, even after the app's last pod has stopped", async () => {
   const [cluster, connection] = [await borrowCluster(), redis.connection(0)];
   onTestFinished(() => cluster.stop());
   const operator = await startTestOperator(cluster.chart);

@@ -209,7 +209,7 @@ describe('the installed chart', () => {
       may: 'create workerpools.arpeggio.dev',
       mayNot: 'patch workflows.arpeggio.dev/status',
     },
-  ])('lets a user with the cluster role $role $may, but not $mayNot', async ({ role, may, mayNot }) => {
+  ])('allows a user with the cluster role $role to $may, but not to $mayNot', async ({ role, may, mayNot }) => {
     await kubectl(['create', 'rolebinding', `people-${role}`, `--clusterrole=${role}`, `--user=${role}`]);
     await until(`${role} is aggregated`, 60_000, () => mayI(may, role));
     expect(await mayI(mayNot, role)).toBe(false);

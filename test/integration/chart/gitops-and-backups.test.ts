@@ -105,11 +105,14 @@ test.each([
   ['CronWorkflow', 'Degraded', { ...nightly, timeZone: 'Europe/Nowhere' }],
   ['WorkflowTemplate', 'Healthy', gate('template')],
   ['WorkflowTemplate', 'Degraded', { task: 'gate', args: [{ $parameter: 'undeclared' }] }],
-] as const)("Argo CD's health check recognises a %s that is %s", async (kind, health, spec) => {
-  const name = health.toLowerCase();
-  await lab.space.create(kind, name, spec);
-  await expect.poll(async () => healthOf(kind, await readObject(lab.cluster.api, kind, 'gitops', name))).toBe(health);
-});
+] as const)(
+  "Argo CD's health check gives a %s the health status %s when its spec calls for that status",
+  async (kind, health, spec) => {
+    const name = health.toLowerCase();
+    await lab.space.create(kind, name, spec);
+    await expect.poll(async () => healthOf(kind, await readObject(lab.cluster.api, kind, 'gitops', name))).toBe(health);
+  },
+);
 
 test("Argo CD's health check distinguishes a WorkerPool that scales up from one that rolls out a change", async () => {
   const [kind, namespace, name] = ['WorkerPool', 'gitops', 'growing'] as const;
@@ -165,7 +168,7 @@ test('a finished Workflow does not run when it is restored from a backup, but do
   await lab.untilCalled('done', 3);
 });
 
-test('a restored Workflow does not run again if it was running at the backup, or if Velero saved it before the operator annotated it', async () => {
+test('a Workflow restored from a backup does not run again if it was still running, or only just created, when the backup was taken', async () => {
   await lab.space.create('Workflow', 'long', gate('long'));
   const { annotations, spec } = await saved('long', 'Running');
   const labels = { 'velero.io/restore-name': 'monday' };

@@ -110,7 +110,7 @@ describe('the example manifests', () => {
   const examples = join(REPOSITORY, 'examples');
   const files = readdirSync(examples, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.yaml'));
 
-  test('are found, and there are more than four', () => expect(files.length).toBeGreaterThan(4));
+  test('include more than four files', () => expect(files.length).toBeGreaterThan(4));
 
   test.each(files)('are accepted unchanged by the API server: %s', async (file) => {
     expect(await kubectl(['apply', '--dry-run=server', '-f', join(examples, file)])).toContain('created');
@@ -261,7 +261,7 @@ describe('a TaskQueue and a WorkerPool', () => {
     for (const each of objects) await kubectl(['create', '--dry-run=server', '-f', '-'], each);
   });
 
-  test("are validated so that a WorkerPool's name fits into a label value", async () => {
+  test("are rejected if the WorkerPool's name exceeds 63 characters, the limit for a label value", async () => {
     const said = await kubectl.refused(['create', '-f', '-'], object('WorkerPool', 'p'.repeat(64), pool));
     expect(said).toContain('at most 63 characters');
   });

@@ -49,7 +49,7 @@ test.each([
   { registered: true, args: ['--arpeggio-namespace=ops'], namespace: 'ops' },
   { registered: true, args: ['--arpeggio-namespace='], namespace: 'tools' },
 ])(
-  "`kubectl arpeggio dashboard` port-forwards to Arpeggio's namespace ($namespace), never a tenant's, and names a missing permission ($args)",
+  "`kubectl arpeggio dashboard` port-forwards to Arpeggio's own namespace ($namespace), and names the missing permission if that is forbidden ($args)",
   async ({ registered, args, namespace }) => {
     isRegistered = registered;
     const refusing = mkdtempSync(join(bin, 'refusing-'));

@@ -90,7 +90,7 @@ const setLeaving = JSON.stringify({ spec: { leaving: true } });
 const sendChain =
   "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
 
-test('with the operator gone, clients fall back to plain Celery only after `kubectl arpeggio leave`, which also requeues delayed messages', async () => {
+test('with the operator gone, clients keep sending canvases to it until `kubectl arpeggio leave` hands the queues back to plain Celery', async () => {
   await onBoth(async ({ python, backlog }) => {
     await python('current', `${sendKeyed}\nadd.apply_async((1, 2), countdown=86400)`);
     await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 3 });
@@ -116,7 +116,7 @@ test('with the operator gone, clients fall back to plain Celery only after `kube
   });
 }, 240_000);
 
-test("`kubectl arpeggio leave` deletes the RabbitMQ queue for canvases only after older clients' cached check of that queue has expired", async () => {
+test("an older client's canvas still gets its result when it is sent just as `kubectl arpeggio leave` removes the operator's RabbitMQ queue", async () => {
   operator ??= await startTestOperator(cluster.chart);
   const { name, client, python, patchBacklog, leave } = labs[1] as Lab;
   await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
@@ -129,7 +129,7 @@ test("`kubectl arpeggio leave` deletes the RabbitMQ queue for canvases only afte
   await Promise.all([expect(sending).resolves.toBe('3'), patchBacklog('workflows')]);
 });
 
-test('a client raises an error if the queue for canvases is deleted just before it publishes, and afterwards falls back to plain Celery', async () => {
+test("a client raises an error if the operator's queue is deleted just before it publishes a canvas there, and then falls back to plain Celery", async () => {
   const output = await (labs[1] as Lab).python('current', 'send_during_deletion(arpeggio_celery)');
   expect(output.split('\n')).toEqual([expect.stringMatching(/^the queue doomed was deleted while/), 'None 3']);
 });
@@ -191,7 +191,7 @@ test('after `kubectl arpeggio leave` hands busy queues back to Celery, a plain C
   });
 }, 240_000);
 
-test('while no operator runs, handing a queue back to plain Celery reports a worker that died with an unacknowledged message', async () => {
+test('while no operator runs, the request to hand a queue back to plain Celery reports dead workers that still hold unacknowledged messages', async () => {
   await onBoth(async ({ name, servers, client, python, patchBacklog }) => {
     await client.del('test:gate');
     const [pod] = await Promise.all([

@@ -61,7 +61,7 @@ test("the kubectl plugin shows a failed Workflow's task, error and traceback, an
   expect((await arpeggio('result', 'broken')).stdout).toBe('"broken-1"\n');
 });
 
-test('the kubectl plugin shows the failed items that a map tolerated, and retries those items and the steps after them', async () => {
+test('the kubectl plugin lists the failed items of a `map` step that succeeded despite them, and retries those items and the later steps', async () => {
   lab.open('item-0');
   const first = { map: { task: 'fickle', over: ['item-0', 'item-0', 'item-1'], chunk: 2, maxFailures: 1 } };
   const second = { map: { each: { task: 'fickle', onFailure: 'Continue' } } };

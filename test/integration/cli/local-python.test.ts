@@ -118,7 +118,9 @@ describe.concurrent('the local runner `arpeggio run`, with a Celery app that has
     expect(visits).toBe(0);
   });
 
-  test('passes small and large values between Python and TypeScript, and enforces limits', async ({ expect }) => {
+  test("passes small and large values between Python and TypeScript tasks, and enforces the tasks' limits", async ({
+    expect,
+  }) => {
     const group = [
       { chain: [task('add', 1, 2), { task: 'double' }, task('add', 1)] },
       { chain: [task('grow', 3_000_000), task('measure')] },

@@ -70,7 +70,7 @@ test('when a TaskQueue moves to another broker, it and its Workflows report the 
   await worker.stop('SIGTERM');
 });
 
-test('when the connection Secret changes, running pods are annotated before their replacement, so that the kubelet refreshes the mounted Secret', async () => {
+test('when the connection Secret changes, the operator annotates the old pods, so that the kubelet refreshes their mounted copy of the Secret', async () => {
   await lab.space.create('TaskQueue', 'served', {});
   await lab.space.create('WorkerPool', 'served', { queues: ['served'], image: 'none', replicas: 1 });
   type Pods = {

@@ -126,7 +126,7 @@ describe.each<Row>([
       }
     });
 
-    test('a Celery worker waits for a free connection when it starts, when it fails a timed-out task, and when it reconnects', async () => {
+    test("a Celery worker waits until Redis accepts connections again, at start-up, when storing a timed-out task's failure, and when reconnecting", async () => {
       const pod = await launchCelery({
         app: join(import.meta.dirname, '../celery/client_limit.py'),
         connection: { ...connection(), ...(tls && { 'ca.crt': readFileSync(ca, 'utf8') }) },

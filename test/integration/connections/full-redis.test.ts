@@ -223,7 +223,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
 
     // With RabbitMQ, no task begins without reserve.
     test.runIf(broker === 'Redis')(
-      'and even the spare memory that Arpeggio sets aside is gone, small results are still stored, and large results wait without being lost',
+      "small results are still stored, and large results wait without being lost, even after Arpeggio's emergency memory in Redis is used up",
       async () => {
         const hold = (paused: boolean) =>
           Promise.all(

@@ -48,7 +48,7 @@ test('listing the waiting tasks of a queue without a TaskQueue never shows tasks
   expect(await callData('GET', 'shop/queuedtasks?labelSelector=queue%3Deu-mail')).not.toContain('private');
 });
 
-test("a new TaskQueue whose Redis key overlaps another namespace's prefix is not counted, read, purged, consumed or published to", async () => {
+test("a new TaskQueue whose Redis key falls under another namespace's prefix is blocked, and cannot read or change that namespace's messages", async () => {
   await shop.create('WorkerPool', 'mailers', { image: 'mailer:1', queues: ['eu-mail'] });
   await shop.create('Workflow', 'letter', { task: 'send', queue: 'eu-mail' });
   await shop.create('TaskQueue', 'eu-mail', {});

@@ -188,7 +188,7 @@ describe.concurrent('resource statuses, `kubectl arpeggio why` and `kubectl arpe
   );
 
   test(
-    'while a worker pod is disconnected from Redis, and the pod keeps its task but does not count as capacity',
+    'while a worker pod is disconnected from Redis, during which its task keeps running and another pod starts for new tasks',
     { timeout: 400_000 },
     async ({ expect }) => {
       const server = await startServer();

@@ -95,7 +95,7 @@ test("Celery beat sends its periodic tasks to a Redis whose certificate fails Py
   await expect.poll(() => redis.llen('celery')).toBeGreaterThan(0);
 });
 
-test("a CA that only the container image trusts gets Python's strict checks, and the pod's error recommends the Secret key ca.crt", async () => {
+test("a CA that only the container image trusts must pass Python's strict certificate checks, and the pod's error recommends the Secret key ca.crt", async () => {
   const podUid = `strict-${port}-image`;
   onTestFinished(() => rmSync(`/tmp/arpeggio-${podUid}-CertificateRefused`, { force: true }));
   const env = { SSL_CERT_FILE: ca };

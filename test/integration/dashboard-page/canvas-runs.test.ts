@@ -118,7 +118,7 @@ describe('`kubectl get canvasruns`, for canvases that run without a Workflow obj
     lab.open('listed');
   });
 
-  test('refuses a change that needs a Workflow object, and any change by a read-only user', async () => {
+  test('refuses to suspend such a run, which needs a Workflow object, and refuses any change by a read-only user', async () => {
     const id = await send(['patched'], 'Running');
     const patch = (spec: object): string[] => [
       'patch',
@@ -180,7 +180,7 @@ describe('`kubectl arpeggio`, for a canvas that runs without a Workflow object,'
     expect(lab.calls('held')).toHaveLength(1);
   });
 
-  test('finds the run by its title and task names, which also appear in the run history and on a Workflow created later', async () => {
+  test('finds the run by searching for its title and task names, and shows both in its listings', async () => {
     const id = await send(['first', 'first', 'first'], 'Succeeded', randomUUID(), 'Order 123456');
     const found = (await viewer.arpeggio('get', '--search', 'order 123456 → gate')).stdout.trim().split('\n');
     expect(found.slice(1)).toEqual([expect.stringMatching(`^canvas-${id} .* Order 123456 `)]);

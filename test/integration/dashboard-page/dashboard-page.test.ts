@@ -37,7 +37,7 @@ async function open(...words: Parameters<PageLab['open']>): Promise<Page> {
 const seen = (page: Page, text: string | RegExp) => page.getByText(text).first().waitFor();
 
 describe('signing in to the dashboard', () => {
-  test('a link signs in and leaves no token in the address', async () => {
+  test('a link with a token signs the user in, and the token is then removed from the URL', async () => {
     const page = await open('#/workflows');
     await page.getByRole('heading', { name: 'Workflows', exact: true }).waitFor();
     expect(page.url()).not.toContain('token');
@@ -242,7 +242,7 @@ describe('in the dashboard', () => {
     expect(await page.getByText('No schedules yet').count()).toBe(0);
   });
 
-  test('a dead letter is sent again, and a task is found by its id', async () => {
+  test("a user can resend a dead letter, and then find that task's result by its id", async () => {
     const id = '11111111-2222-4333-8444-555555555555';
     await lab.bury('default', { id, task: 'load' });
     const finder = await open('#/tasks');
@@ -322,7 +322,7 @@ describe("the dashboard, when a WorkerPool's only worker is busy,", () => {
   });
   afterAll(() => worker?.stop('SIGKILL'));
 
-  test('does not label the pool "Too small" without evidence, and shows the running task in the list of workers', async () => {
+  test('does not label the pool "Too small" while the reason for its backlog is unknown, and shows the running task in the list of workers', async () => {
     const page = await open('#/pools');
     const row = page.getByRole('row').filter({ hasText: name });
     // After 20 seconds, the task that has never ended is named.

@@ -113,7 +113,7 @@ test('the dashboard can suspend, resume and start a CronWorkflow, and shows a re
   expect(await kubectl('get', 'awf', ...given)).toMatch(/^[\d-]+T[\d:]+\+09:00$/);
 });
 
-test('when the dashboard resends many dead letters, it shows the progress, and an equivalent command that does not list every name', async () => {
+test('when the dashboard resends many dead letters, it shows the progress and an equivalent kubectl command that selects them by filter', async () => {
   await lab.space.create('TaskQueue', 'parked', {});
   await Promise.all([1, 2, 3].map(() => lab.bury('parked', { id: randomUUID(), task: 'load' })));
   const page = await open('#/dead-letters');

@@ -79,7 +79,7 @@ test('the dashboard shows the image that each step ran on, and points out a Work
   await page.locator('.panel').getByText('shop:1', { exact: true }).waitFor();
 });
 
-test("a Workflow's dashboard page shows the current counts of a `map` step, however old the Workflow's status is", async () => {
+test("a Workflow's dashboard page shows the live progress of a `map` step, even when the Workflow's status is out of date", async () => {
   const gate = gateFile('map');
   const over = [...Array.from({ length: 7 }, () => folder), ...Array.from({ length: 23 }, () => gate)];
   await lab.space.create('Workflow', 'wide', { map: { task: 'await_file', over } });
@@ -121,7 +121,7 @@ test("the dashboard shows a task's time in the queue separately from its run tim
   expect(worker).toBe('cpu-1');
 });
 
-test('the dashboard page of a Workflow with many failures keeps its tabs on screen, escapes right-to-left overrides, and says which role sees more', async () => {
+test('the dashboard page of a Workflow with many failures keeps its tabs on screen, and escapes right-to-left override characters in the errors', async () => {
   const over = Array.from({ length: 30 }, () => join(folder, 'never'));
   await lab.space.run('failures', { map: { task: 'open_file', over } });
   const page = await open('#/workflows/shop/failures', 'viewer', { viewport: { width: 1280, height: 640 } });
@@ -158,7 +158,7 @@ test("the dashboard shows a Workflow's spec, and resubmits it without losing a d
   await page.locator('.run-facts').getByText('Succeeded').waitFor();
 });
 
-test("the dashboard's lists mark blocked Workflows, offer bulk actions, and count tasks not yet sent to the broker in a queue's backlog", async () => {
+test('the dashboard\'s lists label blocked Workflows as "Held up", and can cancel several Workflows or pause several queues at once', async () => {
   await lab.space.create('TaskQueue', 'nobody', {});
   await lab.space.create('TaskQueue', 'nobody-else', {});
   const over = Array.from({ length: 2_000 }, (_, at) => at);

@@ -81,13 +81,13 @@ test('`kubectl arpeggio logs` prints the stored logs of all attempts of a step, 
   expect(await shown()).toContain('[talk] printed <b>db-7</b>\n');
 });
 
-test("`kubectl arpeggio logs` prints the stored log of a canvas whose workers send each next step themselves, and no other run's log", async () => {
+test("`kubectl arpeggio logs` prints the stored log of a canvas that the workers run without the operator, and no other run's log", async () => {
   const { stdout } = await arpeggio('logs', smallRun, '-n', 'shop');
   expect(stdout).toContain('printed small\n');
   expect(stdout).not.toContain('db-7');
 });
 
-test("the dashboard shows a task's stored log and a link to the external log store, and suggests no command for the pod", async () => {
+test("the dashboard shows a task's stored log and a link to the external log store, instead of suggesting a kubectl command", async () => {
   const failure = (await open('#/workflows/shop/boom', 'admin')).getByRole('article');
   await expect.poll(() => failure.getByText('printed <b>db-7</b>').count(), patiently).toBe(2);
   await failure.getByText(/^RangeError: a secret\n/).waitFor();

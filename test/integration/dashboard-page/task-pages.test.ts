@@ -123,7 +123,7 @@ describe("the dashboard's list of tasks", () => {
     await expect.poll(() => tasksIn(page, 'Tasks')).toEqual(['shop.charge_card']);
   });
 
-  test('finds the result of a task that never ran', async () => {
+  test('finds a task by its id in the result backend, even if no worker ever ran that task', async () => {
     const id = randomUUID();
     const result = { exc_type: 'ChordError', exc_message: ['a member failed'], exc_module: 'celery.exceptions' };
     await lab.resultKeys.set(`celery-task-meta-${id}`, JSON.stringify({ task_id: id, status: 'FAILURE', result }));

@@ -146,7 +146,7 @@ describe('kubectl get pastworkflows', () => {
     expect(listed).toMatchObject([{ workflow: 'archived', state: 'Succeeded' }]);
   });
 
-  test('lets a later run with the same steps estimate when it will end', async () => {
+  test("keeps a run's duration, from which a later Workflow with the same steps gets an expected end time", async () => {
     lab.open('first');
     await lab.space.run('first', { task: 'gate', args: ['first'] });
     const [times = ''] = await lab.resultKeys.keys('arp:past:*:times');

@@ -283,7 +283,7 @@ describe("a cluster with Arpeggio's aggregated API server", () => {
     expect(await redis.brokerKeys(1).llen('arp:dead:mail')).toBe(1);
   });
 
-  test('is not affected when that server is down, because the operator removes the APIService until the server is back', async () => {
+  test('can still delete a namespace while that server is down, because the operator removes the APIService until the server is back', async () => {
     await dataApi.stop();
     const kubeConfig = credentialsIn(chart.kubeconfigPath);
     const client = new KubeClient(kubeConfig);

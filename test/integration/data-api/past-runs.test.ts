@@ -90,7 +90,7 @@ describe('a Workflow that is deleted before it has ended', () => {
     await expect.poll(() => pastRun('stranded')).toMatchObject({ state: 'Deleted', tasks: ['add'] });
   });
 
-  test('appears in the run history by name if no operator was running, and cannot be resubmitted', async () => {
+  test('appears in the run history even if no operator was running at the deletion, but then cannot be resubmitted', async () => {
     await lab.space.create('Workflow', 'unseen', spec);
     await lab.untilState('unseen', 'WaitingForSignal');
     await restartOperator({}, () => lab.delete('unseen'));

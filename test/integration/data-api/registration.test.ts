@@ -83,7 +83,7 @@ test('of two Helm releases, the first gets its APIService back after an outage',
   expect(await holder()).toBe(dataApiName);
 });
 
-test('an APIService without a timestamp, as Arpeggio 0.7.0 writes it, is left alone', async () => {
+test("a Helm release does not take over another release's APIService that has no timestamp, as Arpeggio 0.7.0 writes it", async () => {
   await releaseOf('without-role').ensure('other');
   await releaseOf(dataApiName).ensure('first');
   expect(await holder()).toBe('without-role');
@@ -107,7 +107,7 @@ test.for([
   ['was evicted by its node', false, {}, { status: { phase: 'Failed' } }],
   ['belongs to another release', false, { labels: { 'app.kubernetes.io/instance': 'staging' } }, {}],
 ] as const)(
-  'a stopping pod leaves the APIService only to a pod that can serve it (the other pod %s: %s)',
+  'a stopping pod keeps the APIService registered only if another pod can serve it (the other pod %s, kept: %s)',
   ([, want, metadata, rest]) => {
     const pod = { metadata: { name: 'other', ...metadata }, spec: { nodeName: 'cpu' }, ...rest };
     expect(isSuccessor(pod, { metadata: { name: 'own' } })).toBe(want);

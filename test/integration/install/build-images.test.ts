@@ -64,7 +64,7 @@ describe("building Arpeggio's container images", () => {
     { program: 'operator', files: ['main.mjs', 'data-api.mjs', 'dashboard/page/index.html'], env: [] },
     { program: 'worker', files: ['main.mjs'], env: ['ARPEGGIO_TASKS=/app/tasks'] },
   ] as const)(
-    'gives the $program image the content of its Dockerfile, on top of the base image',
+    'gives the $program image the files and settings that its Dockerfile specifies, on top of the base image',
     async ({ program, files, env }) => {
       const name = `${registry.host}/team/${program}:1`;
       await pushImage(images[program], name);
@@ -240,12 +240,15 @@ describe('with a registry that requires tokens, is briefly busy, and keeps its b
   test.each([
     ['a password', { auth }],
     ['an identity token', { identitytoken: 'refresh' }],
-  ])('push and pull work with %s, which the blob server never sees', async (_what, login) => {
-    logIn({ auths: { [`https://${host}`]: login } });
-    const name = await pushEmptyBase(host, ['riscv64']);
-    expect((await pullBase(name, 'riscv64', {})).layers).toHaveLength(1);
-    expect(new Set(toStore)).toEqual(new Set([undefined]));
-  });
+  ])(
+    'pushing and pulling an image work with %s, and those credentials are never sent to the blob server',
+    async (_what, login) => {
+      logIn({ auths: { [`https://${host}`]: login } });
+      const name = await pushEmptyBase(host, ['riscv64']);
+      expect((await pullBase(name, 'riscv64', {})).layers).toHaveLength(1);
+      expect(new Set(toStore)).toEqual(new Set([undefined]));
+    },
+  );
 
   test('a blob that differs from its digest is rejected', async () => {
     logIn({ auths: { [host]: { auth } } });

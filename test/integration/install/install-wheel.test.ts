@@ -55,7 +55,7 @@ describe.concurrent("Arpeggio's Python wheel, installed in a new virtualenv,", {
     ['image-thumbnail', { to: 'user-42', message: 'your thumbnail of 16 x 12 is ready' }],
     ['ml-pipeline', { r2: 0.9991, rmse: 2.6556, rows: 47, trainedBy: 'local', beatsBaseline: true }],
   ] as const)(
-    'checks, runs and tests the Python version of the example %s as its README says',
+    "runs the README's `arpeggio` and `pytest` commands successfully for the Python version of the example %s",
     async ([name, result], { expect }) => {
       const page = readFileSync(join(root, 'examples', name, 'README.md'), 'utf8');
       const lines = [...page.slice(page.indexOf('## In Python')).matchAll(/^\$ ((?:arpeggio|pytest).*)/gm)];
@@ -70,7 +70,9 @@ describe.concurrent("Arpeggio's Python wheel, installed in a new virtualenv,", {
     },
   );
 
-  test('also runs TypeScript tasks that import the arpeggio package, with the same result', async ({ expect }) => {
+  test('runs the TypeScript version of an example, whose tasks import the arpeggio package, with the same result as the Python version', async ({
+    expect,
+  }) => {
     const ran = await shell('arpeggio run workflow.yaml --tasks tasks.ts --quiet', 'examples/image-thumbnail');
     expect(ran).toEqual({ code: 0, err: '', out: '{"to":"user-42","message":"your thumbnail of 16 x 12 is ready"}\n' });
   });

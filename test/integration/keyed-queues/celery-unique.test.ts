@@ -131,7 +131,7 @@ describe.each(kinds)('per-key limits and deduplication of equal task calls, with
   }, 400_000);
   afterAll(() => Promise.all([...pods.values()].map((pod) => pod.stop(0))));
 
-  test.each(kind.rows)('callers see the expected results in the scenario %s', (row) => {
+  test.each(kind.rows)('each caller gets the expected state and result in the scenario %s', (row) => {
     expect(seen[row]).toEqual(rows[row]);
   });
 
@@ -149,7 +149,7 @@ describe.each(kinds)('per-key limits and deduplication of equal task calls, with
 
   if (kind !== prefork) return;
 
-  test("the record of a duplicate call names the call that ran in its place, and a duplicate's failure is not dead-lettered", async () => {
+  test('the task history shows which call a duplicate was merged into, and when that call fails, the duplicate is not dead-lettered', async () => {
     await until(async () => {
       const notes = (await resultKeysOf(connection()).lrange(attemptEventListKey, 0, -1)).flatMap(
         (text) => (JSON.parse(text) as AttemptEventBatch).notes,

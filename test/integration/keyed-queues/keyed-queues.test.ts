@@ -83,7 +83,7 @@ async function connect(name: string): Promise<void> {
 const times = <T>(count: number, each: T): T[] => Array.from({ length: count }, () => each);
 
 describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
-  test('lets tasks with other keys overtake the backlog of a busy key, and removes waiting tasks on a timeout or a cancel', async () => {
+  test('runs tasks with other keys ahead of the many tasks that wait for one key, and removes waiting tasks on a timeout or a cancel', async () => {
     await openQueue('turns', mutex);
     const group = [...times(300, step('turns', 'loud', 'loud')), step('turns', 'late', 'late')];
     await lab.space.create('Workflow', 'loud', { group });
@@ -145,7 +145,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     expect(lab.calls('shared')).toHaveLength(1);
   });
 
-  test('lets a canvas whose workers send each next step themselves overtake the backlog of a busy key', async () => {
+  test("finishes a client's chain with one key while many chains with another key wait, when the workers run the chains without the operator", async () => {
     await openQueue('small', mutex);
     const site = await canvasClientIn(lab, namespace, lab.connection);
     await site.letWorkersDrive('small');
@@ -187,7 +187,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     { name: 'renamed', spec: { queueName: 'other-name' } },
     { name: 'moved', spec: { connection: 'elsewhere' } },
   ])(
-    'returns its held-back tasks to the old broker queue, and reports them, when the queue is $name',
+    'moves tasks that wait for a per-key limit back to the old broker queue, and reports them in its status, when the queue is $name',
     async ({ name, spec }) => {
       if (spec.connection !== undefined) await connect(spec.connection);
       await openQueue(name, mutex);
@@ -200,7 +200,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     },
   );
 
-  test('names a message header that prevents deduplication, never its value, and counts the messages that lack a key', async () => {
+  test('reports the name, but never the value, of a message header that keeps equal calls from being merged', async () => {
     await openQueue('headers', { ...mutex, unique: [{ task: 'other' }, { task: 'work', ignoreHeaders: ['locale'] }] });
     const calls = Array.from({ length: 30 }, (_, at) => call(`h-${at}`, '["a"]', '{}', { sent_at: `secret-${at}` }));
     const keyless = Array.from({ length: 25 }, (_, at) => call(`k-${at}`, '[]', '{}', { task: 'keyless' }));
@@ -229,7 +229,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     });
   });
 
-  test('warns about workers of Arpeggio 0.4.0, and reports them as too old once the queue uses a newer option', async () => {
+  test('warns about workers of Arpeggio 0.4.0, and reports them as too old once the queue sets `includeScheduled`, which they do not support', async () => {
     await openQueue('first', { unique: [{ task: 'work' }] }, { replicas: 1 });
     await soon(async () => expect(await podUidOf('first')).not.toBe(''));
     const released = unpackProgram('64288eb2', 'worker');
@@ -245,7 +245,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     }
   });
 
-  test('is not ready while a Redis error keeps its messages from being sorted by key', async () => {
+  test('is not ready while a Redis error prevents moving its messages into their per-key queues', async () => {
     await openQueue('faulty', mutex);
     await lab.brokerKeys.set('arp:lines:faulty$workers', 'no sorted set');
     expect(await untilReason('TaskQueue', 'faulty', 'SortingFails')).toMatchObject({ status: 'False' });
@@ -275,7 +275,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
   });
 });
 
-test('tasks held back by per-key limits are reported without a WorkerPool, and are requeued if the TaskQueue is deleted while no operator runs', async () => {
+test('tasks that wait for a per-key limit return to the broker queue even if their TaskQueue is deleted while no operator runs', async () => {
   const { api } = lab.cluster;
   await connect('lone');
   await lab.space.create('TaskQueue', 'lone', { connection: 'lone', perKey: { key: 'kwargs.tenant' } });

@@ -139,7 +139,7 @@ describe.each(kinds)('equal task calls that are merged into one execution ($name
 
   if (!kind.hasTypeScript) return;
 
-  test('the TypeScript client finds the call that actually runs, and revokes it for all callers', async () => {
+  test('the TypeScript client tells which call a duplicate was merged into, and revoking that shared execution revokes every merged call', async () => {
     const client = new Client(connectionOf());
     onTestFinished(() => client.close());
     const task = client.task('unique', { queue: 'celery' });

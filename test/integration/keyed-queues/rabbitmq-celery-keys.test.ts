@@ -121,7 +121,7 @@ const kinds: readonly (readonly [string, Partial<LaunchOptions>])[] = [
 
 describe.concurrent('a Celery worker on a RabbitMQ queue with per-key limits or deduplication', () => {
   test.for(kinds)(
-    'serves keys in turn, and keeps the order within a key and its concurrency limit, also across broken connections: %s',
+    "takes tasks from the keys round-robin, and keeps each key's order and concurrency limit, even when connections break (%s)",
     async ([queue, kind], { expect }) => {
       await setRules(queue, { ...mutex, paused: true });
       const { pod, cuts, book } = await start(`pod-${queue}`, queue, kind);
@@ -231,7 +231,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       ]);
     });
 
-    test('does not lose a call that arrives while an equal call runs, and gives all callers the outcome', async ({
+    test("runs a task again for equal calls that arrive while it is running, and gives all those callers the second run's result", async ({
       expect,
     }) => {
       const { send, gate, open, haveBegun, areParked, returns } = rowOn('main', 'update', expect);
@@ -245,7 +245,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a a199');
     });
 
-    test('runs an older duplicate in place of expired or revoked calls, and fails the duplicates of a poison message with it', async ({
+    test('runs an older duplicate when the newer equal calls have expired or were revoked, and fails the duplicates of a poison message', async ({
       expect,
     }) => {
       const [gone, poison] = [rowOn('main', 'gone', expect), rowOn('main', 'poison', expect)];
@@ -266,7 +266,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.lpop(keys.deadLetters('main'))).toContain(`${poison.row}:b2`));
     });
 
-    test('lets a message of another queue expire while a task that was acknowledged early still blocks its key', async ({
+    test('keeps serving another queue while an early-acknowledged task runs, but starts no second task with the same key', async ({
       expect,
     }) => {
       const { send, gate, open, haveBegun, endsAs } = rowOn('main', 'early', expect);
@@ -307,7 +307,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await until(async () => expect(await client.hlen(book)).toBe(0));
     });
 
-    test("puts a message back among those with its key if Redis's reply to the fetch request is lost", async ({
+    test("still runs a task that it fetched from a per-key queue in Redis when Redis's reply is lost", async ({
       expect,
     }) => {
       const { row, haveBegun } = rowOn('main', 'unheard', expect);
@@ -316,7 +316,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a1');
     });
 
-    test('takes no message while it is marked for removal, and afterwards does not run a task that was cancelled meanwhile', async ({
+    test('takes no message while selected for scale-down, and after resuming skips a task that was cancelled in the meantime', async ({
       expect,
     }) => {
       const { row, send, haveBegun, areParked } = rowOn('main', 'rest', expect);

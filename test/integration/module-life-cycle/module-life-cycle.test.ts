@@ -144,7 +144,7 @@ test.each(inFullRun('SIGTERM' as const))(
 );
 
 test.each(['thread', ...inFullRun('inline')])(
-  'an unhandled rejection in every %s task fails no task, and the TypeScript worker reports its repeated module reloads',
+  'a TypeScript worker fails no task when every %s task leaves an unhandled promise rejection, and reports that it keeps reloading its task modules',
   async (task) => {
     const { worker, run, leases } = await start(task);
     const loads: unknown[] = [];

@@ -70,7 +70,7 @@ test.each([
   { why: 'began an hour after the first TaskQueue', askedAgoMs: 86_400_000, inUseForMs: 3_600_000, warns: true },
   { why: 'began late, but before the asked time', askedAgoMs: -1, inUseForMs: 3_600_000, warns: false },
 ])(
-  'a list of task attempts warns of missing data only if recording began too late (recording $why, warns: $warns)',
+  'a list of task attempts warns of missing data only if recording began after tasks in the requested period could have run (recording $why, warns: $warns)',
   async ({ askedAgoMs, inUseForMs, warns }) => {
     const { fold, turns } = openPlace();
     await fold();
@@ -91,7 +91,7 @@ test('task attempts that an operator leader had only half counted are counted ex
   expect(await warnings()).toEqual([]);
 });
 
-test('task costs are counted once across a change of leader, and the stored costs of old runs are evicted unless they are still running', async () => {
+test("the cost of a task is counted only once when the operator's leader changes while counting it", async () => {
   const { write, fold, kept } = openPlace();
   const runOf = (at: number): string => at.toString(16).padStart(12, '0');
   const stepOf = (at: number): AttemptEvent => {
@@ -123,7 +123,7 @@ test('task costs are counted once across a change of leader, and the stored cost
   ]);
 });
 
-test('`records.maxAge` limits how long task attempts, their counts and the costs of finished runs are kept, and lists warn of the limit', async () => {
+test('task attempts, their statistics and the costs of finished runs are deleted after `records.maxAge`, and a query for older data gets a warning', async () => {
   const { write, fold, kept, turns, client } = openPlace();
   const [maxAgeMs, old, recent] = [600_000, 'a'.repeat(12), 'b'.repeat(12)];
   const cost: CostContext = {
@@ -153,7 +153,7 @@ test('`records.maxAge` limits how long task attempts, their counts and the costs
 });
 
 test.each([true, false])(
-  'a task attempt that was presumed lost and then ends is counted once (its pod exists: %s)',
+  'a task attempt that was recorded as lost and then ends is not counted a second time in the statistics (its pod exists: %s)',
   async (hasPod) => {
     const { write, fold, kept } = openPlace();
     const slow = noteOf('slow');

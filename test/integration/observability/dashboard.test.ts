@@ -75,7 +75,7 @@ async function statusOf(caller: CallerName, path: string, sent?: Sent): Promise<
 
 const workflow = { apiVersion, kind: 'Workflow', metadata: { name: 'new' }, spec: { task: 'add' } };
 
-test("the dashboard takes the token from OpenShift's proxy, unless the page sends one", async () => {
+test("the dashboard authenticates with the token that OpenShift's proxy forwards, unless the browser sends its own bearer token", async () => {
   const token = Object.values(tokens).at(-1) ?? '';
   const statusWith = (authorization: string): Promise<number> =>
     statusOf('nobody', '/api/session', { headers: { authorization, 'x-forwarded-access-token': token } });

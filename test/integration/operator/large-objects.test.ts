@@ -44,7 +44,7 @@ afterAll(async () => {
   await lab.stop();
 });
 
-test('after an operator restart, a Workflow with a large spec can be retried, and expires only by its own TTL', async () => {
+test('after an operator restart, a failed Workflow with a large spec can be retried, and is deleted once its `ttlAfterFinished` has passed', async () => {
   lab.open('retry');
   await lab.patch('failed', { retryFailed: 1 });
   expect(await lab.untilState('failed', 'Succeeded')).toMatchObject({ result: 'retry' });

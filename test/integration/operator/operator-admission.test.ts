@@ -51,7 +51,7 @@ test('a Workflow that is cancelled while it waits for operator memory runs its h
   expect([done, handlers?.map(({ state }) => state)]).toEqual([0, ['Succeeded', 'Succeeded']]);
 });
 
-test('a Workflow that waits for operator memory gets a warning if Flux would recreate it after each TTL', async () => {
+test('a Flux-managed Workflow with a TTL gets a warning that it will be recreated and rerun, even while it waits for operator memory', async () => {
   await lab.cluster.api.expect('POST', collectionPath(resources.workflows, 'full'), {
     apiVersion,
     kind: 'Workflow',
@@ -70,7 +70,7 @@ test("a namespace still starts its Workflows while another namespace has used up
     .toMatchObject({ status: { state: 'Running' } });
 });
 
-test('a new leader counts the running Workflows against its memory budget, and does not update the waiting Workflows', async () => {
+test("after a change of leader, running Workflows still count against the operator's memory limit, so that waiting Workflows keep waiting", async () => {
   const early = () => readObject(lab.cluster.api, 'Workflow', 'full', 'early');
   const before = await early();
   await operator.stop();
@@ -119,7 +119,7 @@ test('Workflows that wait for a signal free their operator memory, and continue 
   ]);
 });
 
-test('a waiting Workflow whose queue was deleted does not keep the next Workflow from using freed operator memory', async () => {
+test('a Workflow that waits for operator memory and whose queue was deleted does not block the Workflows that wait behind it', async () => {
   await create('wide-again', wide, 'Running');
   await lab.space.create('TaskQueue', 'gone', {});
   const group = Array.from({ length: 5_000 }, () => ({ task: 'echo' }));

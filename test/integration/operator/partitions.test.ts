@@ -139,7 +139,7 @@ test('the namespaces are redistributed when two more operators join, and each op
     await expect.poll(() => scraped(metric), patiently).toEqual(await readShares());
 });
 
-test('when the operator that holds the Lease is killed, only its namespaces move, and an operator with partitioning turned off does not lead', async () => {
+test('when one of several operators that divide the namespaces is killed while it holds the Lease, only its namespaces move to the others', async () => {
   const [before, killed] = [await readShares(), await holder()];
   await endPod(killed, 'SIGKILL');
   let after = before;

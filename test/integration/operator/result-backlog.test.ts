@@ -51,7 +51,7 @@ function watched(
   return { ports: { store, results, unprocessedResultBytes, clock: realTime }, most: () => most };
 }
 
-test('a starting operator fetches only as many pending results as fit into its memory', async () => {
+test('a starting operator fetches only as many unprocessed task results at a time as fit into its memory', async () => {
   const world = new RunWorld();
   const first = await world.engine(watched(Promise.resolve()).ports);
   await world.begin(first, spec);

@@ -120,70 +120,73 @@ describe('with an operator, tasks that wait for their eta', () => {
     await cluster.stop();
   });
 
-  test.each(['redis', 'rabbit'] as const)('are not stranded on %s when no worker pod runs', async (broker) => {
-    const name = `eta-${broker}`;
-    const kind = { broker, release: '5.7.0', pool: 'threads' } as const;
-    const { connection, python, start, call, resultOf } = lab(kind, name, broker === 'redis' ? 8 : 9);
-    const space = await openTestNamespace(cluster.api, name, connection);
-    const kubectl = (...args: string[]): Promise<string> => kubectlOf(cluster)(['-n', name, ...args]);
-    const change = (spec: object) => kubectl('patch', 'tq', name, '--type=merge', '-p', JSON.stringify({ spec }));
-    const numbers = async (): Promise<unknown> => {
-      const status = (await readObject(cluster.api, 'TaskQueue', name, name)).status as TaskQueueStatus | undefined;
-      return [status?.waiting, status?.scheduled];
-    };
-    const sort = async (count: number): Promise<void> => {
-      const pod = await start();
-      await expect.poll(numbers, within).toEqual([0, count]);
-      await pod.stop(60_000);
-    };
-    await space.create('TaskQueue', name, {});
-    await expect.poll(numbers, within).toEqual([0, 0]);
-    await python(...['due', 'revoked', 'stays'].map((id, at) => call(id, `countdown=${86_400 * (at + 1)}`)));
-    await sort(3);
-    expect(await kubectl('get', 'queuedtasks', '-o', 'jsonpath={.items[*].taskId}')).toBe('due revoked stays');
+  test.each(['redis', 'rabbit'] as const)(
+    'return to their queue on %s when they are due or their TaskQueue is deleted, even if no worker pod runs',
+    async (broker) => {
+      const name = `eta-${broker}`;
+      const kind = { broker, release: '5.7.0', pool: 'threads' } as const;
+      const { connection, python, start, call, resultOf } = lab(kind, name, broker === 'redis' ? 8 : 9);
+      const space = await openTestNamespace(cluster.api, name, connection);
+      const kubectl = (...args: string[]): Promise<string> => kubectlOf(cluster)(['-n', name, ...args]);
+      const change = (spec: object) => kubectl('patch', 'tq', name, '--type=merge', '-p', JSON.stringify({ spec }));
+      const numbers = async (): Promise<unknown> => {
+        const status = (await readObject(cluster.api, 'TaskQueue', name, name)).status as TaskQueueStatus | undefined;
+        return [status?.waiting, status?.scheduled];
+      };
+      const sort = async (count: number): Promise<void> => {
+        const pod = await start();
+        await expect.poll(numbers, within).toEqual([0, count]);
+        await pod.stop(60_000);
+      };
+      await space.create('TaskQueue', name, {});
+      await expect.poll(numbers, within).toEqual([0, 0]);
+      await python(...['due', 'revoked', 'stays'].map((id, at) => call(id, `countdown=${86_400 * (at + 1)}`)));
+      await sort(3);
+      expect(await kubectl('get', 'queuedtasks', '-o', 'jsonpath={.items[*].taskId}')).toBe('due revoked stays');
 
-    await python("app.control.revoke('revoked')");
-    await expect.poll(numbers, within).toEqual([1, 2]);
-    // The day passes for the first message.
-    const [due = ''] = await brokerKeysOf(connection).keys('*arp:eta:due:*');
-    await brokerKeysOf(connection).zadd(due, Date.now(), ...(await brokerKeysOf(connection).zrange(due, '0', '0')));
-    await brokerKeysOf(connection).zadd(due.replace(/due:.*/, 'queues'), Date.now(), name);
-    await expect.poll(numbers, within).toEqual([2, 1]);
+      await python("app.control.revoke('revoked')");
+      await expect.poll(numbers, within).toEqual([1, 2]);
+      // The day passes for the first message.
+      const [due = ''] = await brokerKeysOf(connection).keys('*arp:eta:due:*');
+      await brokerKeysOf(connection).zadd(due, Date.now(), ...(await brokerKeysOf(connection).zrange(due, '0', '0')));
+      await brokerKeysOf(connection).zadd(due.replace(/due:.*/, 'queues'), Date.now(), name);
+      await expect.poll(numbers, within).toEqual([2, 1]);
 
-    const returned = await pluginOf(cluster, pluginFolder)('unschedule', '-n', name);
-    expect(returned).toMatchObject({
-      code: 0,
-      stdout: expect.stringContaining("has no messages left in Arpeggio's eta schedule") as string,
-    });
-    await expect.poll(numbers, within).toEqual([3, 0]);
+      const returned = await pluginOf(cluster, pluginFolder)('unschedule', '-n', name);
+      expect(returned).toMatchObject({
+        code: 0,
+        stdout: expect.stringContaining("has no messages left in Arpeggio's eta schedule") as string,
+      });
+      await expect.poll(numbers, within).toEqual([3, 0]);
 
-    await change({ etaWaitsIn: null });
-    await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:off'), within).toEqual([]);
-    await sort(2);
-    expect(await resultOf('revoked')).toMatchObject({ status: 'REVOKED' });
-    await kubectl('delete', 'tq', name);
-    await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:entries:*'), within).toEqual([]);
-    await space.create('TaskQueue', name, {});
-    await expect.poll(numbers, within).toEqual([2, 0]);
+      await change({ etaWaitsIn: null });
+      await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:off'), within).toEqual([]);
+      await sort(2);
+      expect(await resultOf('revoked')).toMatchObject({ status: 'REVOKED' });
+      await kubectl('delete', 'tq', name);
+      await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:entries:*'), within).toEqual([]);
+      await space.create('TaskQueue', name, {});
+      await expect.poll(numbers, within).toEqual([2, 0]);
 
-    // The last TaskQueue of the connection goes while no operator runs.
-    await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:off'), within).toEqual([]);
-    await sort(2);
-    const remembered = (): Promise<string> =>
-      kubectlOf(cluster)(['get', 'configmaps', '-n', operatorNamespace, '-o', `jsonpath={..${name}_arpeggio}`]);
-    await expect.poll(remembered, within).toBe(name);
-    await operator.stop();
-    await kubectl('delete', 'tq', name);
-    expect(await brokerKeysOf(connection).keys('*arp:eta:entries:*')).toHaveLength(1);
-    operator = await startTestOperator(cluster.chart);
-    await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:entries:*'), within).toEqual([]);
-    await expect.poll(remembered, within).toBe('');
-    await space.create('TaskQueue', name, {});
-    await expect.poll(numbers, within).toEqual([2, 0]);
-  });
+      // The last TaskQueue of the connection goes while no operator runs.
+      await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:off'), within).toEqual([]);
+      await sort(2);
+      const remembered = (): Promise<string> =>
+        kubectlOf(cluster)(['get', 'configmaps', '-n', operatorNamespace, '-o', `jsonpath={..${name}_arpeggio}`]);
+      await expect.poll(remembered, within).toBe(name);
+      await operator.stop();
+      await kubectl('delete', 'tq', name);
+      expect(await brokerKeysOf(connection).keys('*arp:eta:entries:*')).toHaveLength(1);
+      operator = await startTestOperator(cluster.chart);
+      await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:entries:*'), within).toEqual([]);
+      await expect.poll(remembered, within).toBe('');
+      await space.create('TaskQueue', name, {});
+      await expect.poll(numbers, within).toEqual([2, 0]);
+    },
+  );
 
   test.each(['redis', 'rabbit'] as const)(
-    'make a WorkerPool on %s start one pod to schedule them, and more pods when they are due',
+    'make a WorkerPool on %s scale up to only one pod, while tasks that can run at once make it add more',
     async (broker) => {
       const name = `sort-${broker}`;
       const { connection, python } = lab(

@@ -54,7 +54,7 @@ test('a paused queue lets running tasks finish, starts no others and requests no
   await untilCondition(lab.cluster.api, { ...queue, reason: 'Ready' });
 });
 
-test('maxInFlight applies across all workers, and is restored when Redis has lost it', async () => {
+test("a queue's `maxInFlight` limits running tasks across all workers, and the operator writes the limit again if Redis loses it", async () => {
   await setRules({ maxInFlight: 2 });
   const stored = async (): Promise<unknown> => (await lab.brokerKeys.hgetall('arp:traffic'))['default'];
   await until('the workers know', 60_000, async () => (await stored()) === '0 2 0');

@@ -62,7 +62,7 @@ describe('reading queue depths from Redis', () => {
     );
   });
 
-  test('finds every queue that unmanaged workers consume, even among many or large unacknowledged messages of another queue', async () => {
+  test('finds every queue that Celery workers outside Arpeggio consume, even among many or large unacknowledged messages of another queue', async () => {
     const entry = (queue: string, bytes = 0): string => JSON.stringify([{ body: 'x'.repeat(bytes) }, '', queue]);
     const entries = Array.from({ length: 300 }, (_, at) => [`tag-${at}`, entry('busy', at < 20 ? 10_000 : 0)]);
     const held = Object.fromEntries([...entries, ['tag-last', entry('quiet')]]) as Record<string, string>;
@@ -87,7 +87,7 @@ describe('reading queue depths from Redis', () => {
     expect(leases).toEqual([{ podUid: 'u1', slots: 4, busy: 1 }]);
   });
 
-  test('reports which pods are marked to take no more tasks, and which workers support that mark', async () => {
+  test('reports which pods were told to take no more tasks, and which workers support that instruction', async () => {
     await new RedisBroker({ client: redis, prefix: 'p:' }).cordon(['u1'], 60_000);
     await redis.mset('p:arp:i:u1', '1', 'p:arp:w:u1.1', '{"slots":4,"busy":1,"canRest":true}');
     const { leases, cordoned } = await readBrokerDepths(redis, 'p:', { queues: [], podUids: ['u1', 'u2'] });
@@ -96,7 +96,7 @@ describe('reading queue depths from Redis', () => {
     expect(cordoned.get('u1')).toBeGreaterThan(30_000);
   });
 
-  test('adds up the tasks that the operator has not yet sent to the broker, across all its shards', async () => {
+  test('adds up, for each queue, the tasks of all Workflows that the operator has not yet sent to the broker', async () => {
     await redis.hset('arp:q:0:gpu', 'run-a', '3', 'run-b', '4');
     await redis.hset('arp:q:255:gpu', 'run-c', '5');
     expect(await readBacklogCounts(redis, '', ['gpu', 'cpu'])).toEqual(

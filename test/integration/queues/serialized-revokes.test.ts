@@ -44,7 +44,7 @@ app.control.revoke_by_stamped_headers({'method': 'ping'})`);
   },
 );
 
-test('when too many encrypted control commands pile up for a pool without pods, a revoke is kept and `kubectl arpeggio why` reports the drops', async () => {
+test('when too many encrypted control commands pile up for a pool without pods, some are dropped, and `kubectl arpeggio why` reports this', async () => {
   const lab = await openControlLab(redis.connection(), 'secret');
   const store = new ControlStore(lab.client, lab.prefix);
   await store.addBroadcast({ text: 'a revoke', method: undefined });

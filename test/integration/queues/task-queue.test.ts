@@ -85,7 +85,7 @@ describe('a TaskQueue', () => {
     redis.disconnect();
   });
 
-  test('that is paused is named as the cause by the Workflows that wait in it, although a WorkerPool serves it', async () => {
+  test('that is paused is reported in the status of each Workflow that waits for it, with the command that resumes the queue', async () => {
     await putSecret(connection);
     await createQueue('closed', { paused: true });
     await create('workerpools', 'WorkerPool', { name: 'all', spec: { queues: ['closed'], replicas: 1 } });
@@ -98,7 +98,7 @@ describe('a TaskQueue', () => {
     );
   });
 
-  test('and its Workflows report that no WorkerPool serves the queue, until a pool does', async () => {
+  test('reports that no WorkerPool serves it, as do the Workflows that wait for it, until such a pool is created', async () => {
     await putSecret(connection);
     await createQueue('lonely');
     await create('workflows', 'Workflow', { name: 'waits', spec: { task: 'x', queue: 'lonely' } });

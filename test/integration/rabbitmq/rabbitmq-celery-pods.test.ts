@@ -146,7 +146,7 @@ test('a task that crashes its container is rerun alone and fails after three cra
   });
 });
 
-test('a worker that the operator marks for removal finishes its task, and takes no other until the mark is lifted', async () => {
+test('a worker that the operator selects for scale-down finishes its task, and takes no other until the operator cancels the scale-down', async () => {
   const { client, broker, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2 });
   await send(['wait', 'one']);
@@ -162,7 +162,7 @@ test('a worker that the operator marks for removal finishes its task, and takes 
 });
 
 test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([['5.7.0', 'prefork'], ...inFullRun(['5.2.7', 'threads'])])(
-  'on RabbitMQ, a busy Celery %s pod with the %s pool queries Redis only before the tasks that need a check there',
+  'on RabbitMQ, a busy Celery %s pod with the %s pool starts ordinary tasks without a Redis round trip before each one',
   async (release, pool = 'prefork') => {
     // First, because ioredis fails if another client's command arrives together with the reply to MONITOR.
     const quiet = server.client();
@@ -222,7 +222,7 @@ test.each<readonly [CeleryRelease, LaunchOptions['pool']]>([['5.7.0', 'prefork']
 
 // Celery before 5.7 forgets its running tasks when the connection breaks.
 test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
-  "a Celery %s task runs once although its RabbitMQ connection breaks, and a long task's message is kept in Redis instead of RabbitMQ",
+  'a Celery %s task runs once although its RabbitMQ connection breaks while it is running',
   async (release) => {
     const { client, keys, queue, broker, start, send, begun, read } = lab();
     const transport = openAmqp({ address: rabbit.address, name: 'test' });
@@ -252,7 +252,7 @@ test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
   },
 );
 
-test('a long task runs once if its RabbitMQ connection broke before the worker had moved its message to Redis', async () => {
+test('a long task, whose message the worker moves from RabbitMQ to Redis, runs once if the RabbitMQ connection breaks before that move', async () => {
   const { client, keys, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2, settings: { holdSeconds: 6 } });
   await send(['wait', 'long']);
@@ -292,7 +292,7 @@ test.each([
   ['5.7.0', 'still runs'],
   ['5.2.7', 'has ended'],
 ] as const)(
-  'a Celery %s worker that lost its connection as a task arrived skips the task if the redelivered copy %s, but runs a new call with that id',
+  'a Celery %s worker that lost its connection as a task arrived does not run that task if the copy redelivered to another worker %s',
   async (release, copy) => {
     const { client, queue, other, start, send, begun, read } = lab();
     const link = await openTcpSwitch(rabbit.address.port);
@@ -366,7 +366,7 @@ test('a message that a busy pod has prefetched goes to another pod after a while
   await until(async () => expect(await begun()).toEqual(['one', 'two']));
 });
 
-test('a pod warns before its first task that a task which expires in its queue gets no result', async () => {
+test('a pod logs a warning at start-up that RabbitMQ deletes tasks that expire while queued, which then stay PENDING', async () => {
   const { queue, client, start, send, begun } = lab();
   const pod = await start('pod-a');
   await send(['wait', 'one']);

@@ -61,7 +61,7 @@ with app.connection_for_read() as connection:
   await control.close();
 });
 
-test('on RabbitMQ, the operator finds and revokes the tasks of Celery workers by remote control, and notices missing tasks and stopping workers', async () => {
+test("on RabbitMQ, the operator uses Celery's remote control to find and revoke running tasks, and notices when a worker shuts down", async () => {
   const left = vi.fn();
   workers.subscribeToShutdowns({ left, missed: () => undefined });
   await redis.client().zadd(keys.marked, 1, 'cancelled before');

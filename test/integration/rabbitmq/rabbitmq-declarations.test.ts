@@ -77,7 +77,7 @@ test.each([
   ['without', false],
   ['with', true],
 ])(
-  'a fully busy pod loses no task of a queue that its app declares as auto_delete, and that exists in RabbitMQ %s that flag',
+  'a fully busy pod loses no queued task when its app declares the queue as auto_delete (the existing RabbitMQ queue is %s that flag)',
   async (word, autoDelete) => {
     const queue = `previews-${word}`;
     await rabbit.manage('PUT', `/queues/VHOST/${queue}`, { durable: true, auto_delete: autoDelete });
@@ -98,7 +98,7 @@ test.each([
   },
 );
 
-test('requeuing an unstarted message does not use up the delivery limit of its queue, but running its task does', async () => {
+test("a message that a worker requeues without running it does not count against a quorum queue's delivery limit, but one that its task rejects does", async () => {
   const deadLetters = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'given-up' };
   const args = { 'x-queue-type': 'quorum', 'x-delivery-limit': 1, ...deadLetters };
   await rabbit.manage('PUT', '/queues/VHOST/given-up', { durable: true });

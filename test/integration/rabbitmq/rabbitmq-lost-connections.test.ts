@@ -94,7 +94,7 @@ test.each<readonly [WorkerKind, 'refuses connections' | 'is silent']>([
     ['gevent', 'is silent'],
   ),
 ])(
-  'on RabbitMQ, a worker (%s) runs only standalone tasks with `ignore_result` while the Redis result backend %s',
+  'on RabbitMQ, a worker (%s) keeps running tasks that need no result backend, and postpones the others, while the Redis result backend %s',
   async (kind, fault) => {
     const { queue, start, send, open, begun, idOf, connection, broker, resultOf } = lab();
     const [limited, paused, synchronous] = [`${queue}-limited`, `${queue}-paused`, `${queue}-synchronous`];

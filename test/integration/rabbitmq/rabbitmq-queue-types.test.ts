@@ -33,7 +33,7 @@ describe.for([
   const rabbit = rabbitFixture(server);
   const place = () => ({ app, release, pool, connection: withBroker(redis.connection(), rabbit.url) });
 
-  test('serves a classic and a quorum queue, also behind messages that it keeps until their eta', async () => {
+  test('runs tasks from classic and quorum queues, even while it holds earlier messages unacknowledged until their eta', async () => {
     const client = redis.client();
     await make(rabbit, 'classic', {});
     await make(rabbit, 'quorum', { 'x-queue-type': 'quorum' });
@@ -54,7 +54,7 @@ describe.for([
     expect(pod.output()).not.toContain('Traceback');
   });
 
-  test('reports a stream queue once, and then waits until it is gone', async () => {
+  test('exits with an error if its queue is a RabbitMQ stream, and after a restart waits until that stream is deleted', async () => {
     await make(rabbit, 'stream', { 'x-queue-type': 'stream', 'x-max-length-bytes': 1_000_000 });
     const options = { ...place(), queues: ['stream'], podUid: randomUUID(), args: ['--without-mingle'] };
     const first = await launchCelery(options);

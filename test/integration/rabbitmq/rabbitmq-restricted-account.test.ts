@@ -45,7 +45,7 @@ test('a RabbitMQ queue that the account may not access does not hide the depth o
   await expect(transport.waiting(['other'])).rejects.toMatchObject({ isForbidden: true });
 });
 
-test('a client that may not check whether the RabbitMQ queue for canvases exists uses it only if the operator has registered it in Redis', async () => {
+test("a client whose RabbitMQ account cannot check that the operator's queue exists sends canvases there only if Redis lists that queue", async () => {
   await redis.client({ db: 0 }).hset(new BrokerKeys(`arp:amqp:${rabbit.address.vhost}:`).traffic, 'read', '0 0 0 0 1');
   const source = `
 from celery import Celery

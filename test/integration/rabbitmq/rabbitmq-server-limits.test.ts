@@ -142,7 +142,7 @@ test('a TypeScript worker postpones publishing during a RabbitMQ resource alarm,
 });
 
 test.each(kinds)(
-  'a worker (%s %s) outlives a short consumer_timeout, and runs its task once',
+  "a worker (%s %s) keeps running, and runs a task only once, when that task takes longer than RabbitMQ's consumer_timeout",
   async (kind, release) => {
     const { queue, start, send, open, begun, connection, resultOf } = lab();
     const policy = { pattern: `^${queue}$`, definition: { 'consumer-timeout': 3_000 } };

@@ -35,7 +35,7 @@ test('the worker process runs tasks from RabbitMQ, and acknowledges the last one
   await transport.close();
 });
 
-test('on RabbitMQ, a message with an eta is stored once in Redis to wait, and stays there when its worker exits', async () => {
+test('on RabbitMQ, a message with an eta waits in Redis, as one copy even if delivered twice, and stays there when the worker exits', async () => {
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   await transport.prepare({ queue: 'later' });
   const [client, base] = [

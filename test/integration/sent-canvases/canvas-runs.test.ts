@@ -55,7 +55,7 @@ async function untilObject(id: string): Promise<void> {
 }
 
 test.each(runKinds)(
-  "a client's canvas (%s kind) reports progress and result, and appears in the run history, without creating any Kubernetes object",
+  'a canvas that a client sends reports progress and result, and appears in the run history, without creating any Kubernetes object (%s canvas)',
   async (kind) => {
     const [gate, { Succeeded }] = [`first-${kind}`, await site.store.counts()];
     const canvas = chain(call('gate', 'open'), call('gate', gate));
@@ -79,7 +79,7 @@ test.each(runKinds)(
 );
 
 test.each(runKinds)(
-  "a client's canvas (%s kind) gets a Workflow object when a task runs for long, but not while it only waits in a queue",
+  "the operator creates a Workflow object for a client's canvas once a task runs for long, but not while the task only waits in a queue (%s canvas)",
   async (kind) => {
     const [long, after] = [`long-${kind}`, `after-long-${kind}`];
     const waits = await site.send(call('gate', 'open', { queue: 'nobody' }), { queue: 'curious', kind });
@@ -121,7 +121,7 @@ test("a client's canvas gets a Workflow object when it fails, and retrying that 
 });
 
 test.each(runKinds)(
-  "a client's canvas (%s kind) can be cancelled and retried without a Workflow object, and gets one on request",
+  "a client's canvas can be cancelled and retried without a Workflow object, and a user can request such an object for it (%s canvas)",
   async (kind) => {
     const gate = `steered-${kind}`;
     const id = await site.send(call('gate', gate), { kind });
@@ -161,7 +161,7 @@ test('a canvas that is too large for a Kubernetes object gets an abridged Workfl
   await expect.poll(() => site.stored.offloadedUids()).toEqual([]);
 });
 
-test('arguments hidden by `argsrepr` reach a retry after a change of leader, but appear in nothing that a read-only user can see', async () => {
+test('arguments hidden by `argsrepr` are still passed to a retried task after a change of leader, but are not stored in any visible spec', async () => {
   const hiding = { argsrepr: '(***)' };
   const id = await site.send(chain(call('gate', 'open'), { ...call('fickle', 'sesame', hiding), immutable: true }));
   const quiet = await site.send(call('gate', 'open', hiding), { kind: 'usual' });
@@ -200,7 +200,7 @@ test('a new operator leader continues the canvases that run without a Workflow o
   for (const id of queued) await site.untilEnd(id, 'REVOKED');
 });
 
-test("a new operator leader finishes the interrupted creation of a running canvas's Workflow, and no other Workflow gets that canvas", async () => {
+test('a new operator leader finishes creating the Workflow object of a running canvas, and ignores a copy of that object in another namespace', async () => {
   const id = await site.send(call('gate', 'halfway'), { kind: 'usual' });
   await lab.untilCalled('halfway');
   await operator.stop();
@@ -227,7 +227,7 @@ test("a new operator leader finishes the interrupted creation of a running canva
   expect([lab.calls('halfway').length, (await other.workflowStatus(nameOf(id))).runUid]).toEqual([1, undefined]);
 });
 
-test('if the operator stops while taking control of a chain from its workers, the next leader completes this, and each task runs once', async () => {
+test("each task of a chain runs once if the operator stops while taking over the sending of the chain's tasks from the workers", async () => {
   const id = await site.send(chain(call('gate', 'between'), call('gate', 'after-between')));
   await lab.untilCalled('between');
   await operator.stop();
@@ -245,7 +245,7 @@ test('if the operator stops while taking control of a chain from its workers, th
   expect([lab.calls('between').length, lab.calls('after-between').length]).toEqual([1, 1]);
 });
 
-test("a canvas without a Workflow object that is in the operator's memory survives a loss of all Redis data, and keeps waiting for its TaskQueue", async () => {
+test("a client's canvas that waits for a missing TaskQueue survives a loss of all Redis data, and runs once the queue is created", async () => {
   const id = await site.send(call('gate', 'open', { queue: 'late' }));
   const stateOf = async () => (await site.store.read(nameOf(id)))?.status?.state;
   await expect.poll(stateOf).toBe('NoQueue');
@@ -256,7 +256,7 @@ test("a canvas without a Workflow object that is in the operator's memory surviv
   await site.untilEnd(id, 'SUCCESS').finally(() => worker.stop('SIGKILL'));
 });
 
-test('after Redis loses its data, a canvas still uses its arguments hidden by `argsrepr`, but a retry after an operator restart ends as Invalid', async () => {
+test('arguments hidden by `argsrepr` survive a Redis data loss until the operator restarts, after which a retry asks to send the canvas again', async () => {
   const hidden = { ...call('fickle', 'lost-secret', { argsrepr: '(***)' }), immutable: true };
   const id = await site.send(chain(call('gate', 'wiped'), hidden), { queue: 'objects' });
   await Promise.all([lab.untilCalled('wiped'), untilObject(id)]);
@@ -284,7 +284,7 @@ test('when many canvases fail, only a limited number get Workflow objects, and t
   await site.untilEnd(name.replace('canvas-', ''), 'SUCCESS');
 });
 
-test('unfinished canvases get Workflow objects when the last TaskQueue is deleted, and end when their namespace is deleted', async () => {
+test('unfinished canvases that clients sent get Workflow objects when the last TaskQueue is deleted, and are revoked when their namespace is deleted', async () => {
   const open = async (namespace: string, db: number) => {
     const space = await openTestNamespace(lab.cluster.api, namespace, redis.connection(db));
     await space.create('TaskQueue', 'default', {});

@@ -107,7 +107,7 @@ describe.each([
     });
 
     test.runIf(broker === 'Redis')(
-      'a route to a queue without a TaskQueue is reported, and so is a route that depends on arguments',
+      "the operator warns if the app routes a task to a queue without a TaskQueue, or if the app's router reads the task's arguments",
       async () => {
         await python("send('receipt', 'by_size')");
         for (const sentence of [

@@ -150,7 +150,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
     });
 
     test.runIf(broker === 'Redis')(
-      'a canvas waits for a worker that is slow to report the routes of its tasks',
+      'the operator waits for a slow worker to report the queue and priority of a task before it starts a canvas with that task',
       async () => {
         await space.create('TaskQueue', 'own', { queueName: 'fresh' });
         const env = { FURTHER_TASKS: 'fresh' };
@@ -303,7 +303,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
         expect(shown).toEqual(['PENDING', 'one', 'three', 'REVOKED', 0]);
       });
 
-      test('cancels a canvas that waits for its countdown, and that canvas blocks no other meanwhile', async () => {
+      test('cancels a canvas that waits for its countdown, so that its task never runs', async () => {
         const shown = await python([
           "later = app.send_task('arpeggio.run', [stuck.si('later')], queue='narrow', countdown=3600)",
           "until(lambda: later.state == 'PROGRESS')",
@@ -316,7 +316,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
         expect(shown).toEqual(['now', 0]);
       });
 
-      test('changes nothing after the canvas has ended, and the true state replaces the REVOKED that workers stored', async () => {
+      test('does not change the state of a canvas that has ended, even if a worker has overwritten that state with REVOKED', async () => {
         const shown = await python([
           "result = app.send_task('arpeggio.run', [divide.s(1, 0)], queue='workflows')",
           'result.get(timeout=60, propagate=False)',

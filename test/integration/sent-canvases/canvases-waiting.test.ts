@@ -135,7 +135,7 @@ describe.each([
   });
 });
 
-test('small canvases and canvases sent by running tasks still start while other canvases fill the limit on total message size', async () => {
+test("when running canvases reach the queue's limit on total message size, a large canvas waits, but small ones and those sent by tasks still start", async () => {
   const { send, resultOf, untilState, condition } = clientOf('site', 'heavy');
   await send(long('filling'));
   await lab.untilCalled('filling');
@@ -192,7 +192,7 @@ describe("when a queue for clients' canvases has reached its limit of unfinished
     expect(await resultOf(id)).toEqual({});
   });
 
-  test('a running canvas gets its Workflow when another Workflow ends, also after a change of leader', async () => {
+  test('a canvas that runs without a Workflow object gets one when another Workflow ends, also after a change of leader', async () => {
     const { send, untilState } = client();
     const [first, second] = [await send(long('first')), await send(call('second'))];
     await Promise.all([lab.untilCalled('first'), lab.untilCalled('second')]);

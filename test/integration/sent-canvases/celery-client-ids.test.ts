@@ -75,7 +75,7 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
   });
 
   test.for(['ignore', 'retry_then_ignore'])(
-    'get a final state when the task stores no result: %s',
+    'get the state FAILURE when the task raises Ignore and so stores no result (%s)',
     async (task, { expect }) => {
       const { summary } = await (await workflows.startPlan(planWithIds({ task, name: task }))).ended;
       expect(summary.why).toMatchObject({
@@ -97,7 +97,9 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     expect((await ended).result).toBe('"r"');
   });
 
-  test('are used to stop the running tasks when the Workflow is cancelled', async ({ expect }) => {
+  test('get the state REVOKED when the Workflow is cancelled, whether their task is running or not yet sent', async ({
+    expect,
+  }) => {
     const spec = {
       chain: [
         { task: 'at_gate', name: 'c', args: ['c'] },
@@ -114,7 +116,7 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     ]);
   });
 
-  test('may have their results deleted by the client while no operator runs, and the Workflow still gets the result', async ({
+  test('do not cost the Workflow its result if the client deletes the results stored under them while no operator runs', async ({
     expect,
   }) => {
     const [plan, uid] = [planWithIds({ task: 'at_gate', name: 'f', args: ['f'] }), randomUUID()];

@@ -93,7 +93,7 @@ describe.each([
 
     // It comes first, because a new operator would also store the results of runs that other tests have left unfinished.
     test.runIf(isWorkerDriven)(
-      'canvases finish while no operator runs, and the returning operator leaves exactly the results that Celery would keep',
+      'canvases finish while no operator runs, and once the operator is back, Redis holds exactly the results that plain Celery would keep',
       async () => {
         const results = async (): Promise<readonly string[]> =>
           resultKeysOf(servers().connection).keys('celery-task-meta-*');
@@ -189,7 +189,7 @@ show([last.get(timeout=100) == [last.id, last.parent.id], joined.get(timeout=100
       expect(shown).toEqual([true, true]);
     });
 
-    test('a task gets both the arguments that kwargsrepr hides and the kwargsrepr text, also as a callback', async () => {
+    test('a task sent with `kwargsrepr` gets its real keyword arguments and sees the `kwargsrepr` text, also when it runs as a callback', async () => {
       const shown = await python(`
 hiding = lambda **options: log_in.s(password='sesame').set(kwargsrepr='{***}', **options)
 result = (echo.s(1) | hiding()).apply_async(link=hiding(task_id='hiding-callback'))
@@ -259,7 +259,7 @@ show([*found, other.get(timeout=60)])`);
     });
 
     test.runIf(broker === 'Redis' && !isWorkerDriven)(
-      'one Redis client sends all canvases, until kombu replaces its connection pool',
+      'sending several canvases reuses one Redis client, which is replaced when kombu replaces its connection pool',
       async () => {
         const shown = await python(`
 with app.producer_or_acquire() as producer:
@@ -436,7 +436,7 @@ show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in 
 
     // `run-limits.test.ts` covers the remaining case: a queue with `workflowAfter` on Redis.
     test.skipIf(isWorkerDriven && broker === 'Redis')(
-      'a canvas over its concurrency limit waits, is skipped or replaces the running one',
+      'a canvas that exceeds its concurrency limit waits, is skipped or replaces the running canvas, as configured',
       async () => {
         await expectLimitedCanvases(python);
       },

@@ -90,7 +90,7 @@ show([[each >= 3 for [each] in trips], redacted])`);
       expect(shown).toEqual([[true, true, true], '*']);
     });
 
-    test("sends the next task once if Redis's reply is lost, and not at all once the operator has taken control of the chain", async () => {
+    test("sends the next task exactly once if Redis's reply is lost, and does not send it if the operator has taken over the chain", async () => {
       const shown = await python(`
 trips_of('lost reply', (counted.s(1, 'lost reply') | note.s('after'))())
 result = (echo.s('taken') | held.s() | note.s('taken'))()
@@ -103,7 +103,7 @@ show([notes.llen('after'), notes.llen('taken'), claims_of(result), stored['statu
       expect(shown).toEqual([1, 0, ['Succeeded', null, null], 'SUCCESS', false]);
     });
 
-    test("sends the next task once if Redis's reply is lost and the chain's record in Redis is gone", async () => {
+    test("sends the next task exactly once if Redis's reply is lost and Arpeggio's state for the chain is missing from Redis", async () => {
       const shown = await python(`
 keys = ['lost reply and record', 'lost reply without record']
 for key in keys:

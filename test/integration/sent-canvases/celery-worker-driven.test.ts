@@ -91,7 +91,7 @@ show([claims_of(failed), claims_of(joined), errors[0], notes.llen('of chain'), n
       expect(shown).toEqual([['Failed', null], ['Succeeded', 'Failed', 'Succeeded', null], 'ZeroDivisionError', 1, 1]);
     });
 
-    test('however a task ends, its outcome is recorded, and only a recorded success sends the next task', async () => {
+    test('however a task ends, its outcome is recorded for the operator, and the next task is sent only after a success', async () => {
       const shown = await python(`
 from datetime import datetime, timezone
 firsts = {how: act.s(how) for how in ('retry', 'replace', 'copy', 'unstorable', 'change', 'clear', 'replace by group', 'ignore', 'reject', 'die')}
@@ -127,7 +127,7 @@ show([{how: [*claims_of(each), each.state] for how, each in results.items()}, re
       ]);
     });
 
-    test("a worker sends no next task once the operator has taken control, and continues as plain Celery if the canvas's record is gone", async () => {
+    test("a worker sends no next task after the operator has taken over the canvas, and acts as plain Celery if the canvas's state is missing from Redis", async () => {
       const shown = await python(`
 def ends(key, change, error=False):
     result = (held.s(key, error) | echo.s()).on_error(note.s(key))()
@@ -148,7 +148,7 @@ show([ends('a', take_over), ends('b', take_over, error=True)[::2], notes.llen('b
       ]);
     });
 
-    test('a later task keeps the progress stored under its id, and its hooks run once, after the previous task', async () => {
+    test("progress that an earlier task stored under a later task's id is still there when the later task starts", async () => {
       const shown = await python(`
 job = str(uuid4())
 shown = (progress.si(job) | state_of.si().set(task_id=job))()
@@ -168,7 +168,7 @@ show([sum(notes.ttl(key) > 3600 for key in copies), 0 < notes.ttl(f'celery-task-
       expect(shown).toEqual([2, true]);
     });
 
-    test('a canvas that the client may not start itself is queued for the operator, and a failed publish leaves no record in Redis', async () => {
+    test('a client queues its canvas for the operator when direct sending to workers is turned off, and a failed publish leaves no state in Redis', async () => {
       const shown = await python(`
 from unittest.mock import patch
 records, waiting = lambda: notes.hlen('${rule.indexPrefix}records'), app.connection().SimpleQueue('workflows').qsize

@@ -94,7 +94,7 @@ describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (w
   });
   const echo = () => app.task<typeof own.echo>('echo');
 
-  test('runs `dependsOn` and a map within a map on both Celery and TypeScript workers', async () => {
+  test('runs a canvas with `dependsOn` dependencies and nested `map` steps across Celery and TypeScript workers', async () => {
     const resize = app.task('images.resize', { queue: 'images' });
     const folders = app
       .task<(names: string[][]) => string[][]>('echo')
@@ -233,7 +233,7 @@ test("a client whose account may not read task results gets small results from t
   await expect(app.result('no-such-run').get()).rejects.toThrow(ResultUnavailable);
 });
 
-test('the example server answers an upload with its id, and later with the result', async () => {
+test('the example web server answers an upload with a task id, and later returns the result for that id', async () => {
   // The example has no settings for prefixes.
   const { broker, results } = redis.connection(2);
   const [canvasQueue] = loadAll(readFileSync(join(example, 'pools.yaml'), 'utf8')) as [{ spec: object }];

@@ -183,7 +183,9 @@ describe.concurrent('a canvas whose workers send each next task themselves', () 
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS', result: 'open' });
   });
 
-  test("passes to the operator's control when the TaskQueue of a later task is deleted", async ({ expect }) => {
+  test('is taken over by the operator, which then sends the tasks, when the TaskQueue of a later task is deleted', async ({
+    expect,
+  }) => {
     const id = await site.send(
       chain(call('gate', 'open', { countdown: 3_600 }), call('gate', 'open', { queue: 'going' })),
     );
@@ -226,7 +228,9 @@ describe.concurrent('a canvas whose workers send each next task themselves', () 
     await expect.poll(keysOfRun).toEqual([]);
   });
 
-  test('waits for a queue whose Redis key has the wrong type, and blocks no other canvas', async ({ expect }) => {
+  test("does not block other canvases while its queue's Redis key has the wrong type, and finishes once that key is removed", async ({
+    expect,
+  }) => {
     const id = await sendSmall([call('gate', 'open', { queue: 'spoiled' })], () =>
       site.brokerKeys.set('spoiled', 'text'),
     );
@@ -264,7 +268,7 @@ test("a client's canvas fails when one of its tasks exceeds its time limit", asy
     .toMatchObject({ status: 'FAILURE', result: { exc_type: 'TimeLimitExceeded' } });
 });
 
-test("a task's countdown survives a change of operator leader, and the workers keep sending the canvas's next tasks themselves", async () => {
+test('a chain that the workers run without the operator keeps its countdown and finishes normally across a change of operator leader', async () => {
   const sentAtMs = Date.now();
   const id = await site.send(chain(call('gate', 'open', { countdown: 3 }), call('gate', 'counted')));
   await expect.poll(() => site.kindOf(id)).toBe('small');
