@@ -383,7 +383,7 @@ describe.concurrent(
   },
 );
 
-test('a new operator counts task attempts that ended while no operator ran, and marks the task of a deleted pod as Lost', async () => {
+test('a restarted operator counts the task attempts that ended while it was down, and lists the task of a deleted pod as Lost', async () => {
   const taskId = await send('lab', 'slow', [600_000]);
   await expect.poll(() => attempts('lab', 'state=Running'), patiently).toMatchObject([{ taskId }]);
   await operator.stop();

@@ -108,7 +108,7 @@ describe.each([
       startLaunched({ app, podUid: 'pod-a', connection, env }).then((each) => each.child),
   },
 ])('a $kind worker with a shared volume for large results', ({ kind, db, start }) => {
-  test('deletes the stored results that the operator has marked for deletion, and nothing else', async () => {
+  test('deletes the result files of the runs that the operator asks it to delete, and no other files', async () => {
     const folder = join(volume, 'team');
     const [left, needed] = [`${kind}-left`, `${kind}-needed`];
     for (const run of [left, needed]) {

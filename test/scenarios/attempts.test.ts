@@ -25,8 +25,8 @@ function queuesAsked(world: RunWorld): string[] {
   return asked;
 }
 
-describe('the attempts of a task that fails, is lost or waits too long', () => {
-  test('count against a separate retry limit for each cause, and only a failure moves the task to the `escalateTo` queue', async () => {
+describe("retries of a Workflow's task that fails, loses its worker or waits too long", () => {
+  test('have a separate limit for each of these causes, and move to the `escalateTo` queue only after a failure', async () => {
     const world = new RunWorld();
     const asked = queuesAsked(world);
     const retry = { maxRetries: 2, backoff: '1s', jitter: false, escalateTo: 'large' };
@@ -74,7 +74,7 @@ describe('the attempts of a task that fails, is lost or waits too long', () => {
     expect(ids.size).toBe(3);
   });
 
-  test('are retried after a failure but not after the loss of a worker, with `onLost: Fail`', async () => {
+  test('happen after a failure but not after the loss of a worker, if `onLost: Fail` is set', async () => {
     const retry = { maxRetries: 1, backoff: '1s', jitter: false, onLost: 'Fail' };
     const { world, driver } = await begun({ task: 'a', retry });
     await world.fail(world.take());
@@ -85,7 +85,7 @@ describe('the attempts of a task that fails, is lost or waits too long', () => {
     expect(status.failures).toMatchObject([{ type: 'WorkerLost' }]);
   });
 
-  test('end with a null result once no retry is left, with `onFailure: Continue`', async () => {
+  test('leave the step with a null result once they are used up, if `onFailure: Continue` is set', async () => {
     const retry = { maxRetries: 1, backoff: '1s', jitter: false };
     const { world, driver } = await begun({ group: [{ task: 'boom', retry, onFailure: 'Continue' }] });
     await world.workAll();
@@ -253,7 +253,7 @@ test.each([
   { result: '本'.repeat(1_364), shown: true, why: 'of 4,094 bytes and fewer characters' },
   { result: '本'.repeat(1_365), shown: false, why: 'of 4,097 bytes and fewer characters' },
 ])(
-  "a Workflow's status shows its final result only up to 4,096 bytes: for a result $why, shown is $shown",
+  "a Workflow's status includes the final result only if it has at most 4,096 bytes (result $why, included: $shown)",
   async ({ result, shown }) => {
     const { world, driver } = await begun({ task: 'a' });
     await world.succeed(world.take(), result);

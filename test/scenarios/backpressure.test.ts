@@ -68,7 +68,7 @@ describe("the operator's limit on how many Workflow tasks wait in a queue", () =
     expect(world.waiting).toHaveLength(46);
   });
 
-  test('stops counting the held-back tasks of a run whose Workflow is gone, once the operator has ended that run', async () => {
+  test("no longer counts the unsent tasks of a run after the operator has cleaned up that run's deleted Workflow", async () => {
     await world.begin(await world.engine(), wide, large);
     const second = await world.engine();
     const [key] = await second.registered();
@@ -76,7 +76,7 @@ describe("the operator's limit on how many Workflow tasks wait in a queue", () =
     expect(second.heldBack()).toEqual(new Map());
   });
 
-  test('lets through no more tasks of a run that is deleted just before the operator processes it again', async () => {
+  test('lets no further task into the queue for a run that has just been deleted', async () => {
     const engine = await world.engine();
     const driver = await world.begin(engine, wide, large);
     driver.schedule();
@@ -97,7 +97,7 @@ describe("the operator's limit on how many Workflow tasks wait in a queue", () =
     expect(new Set(world.waiting.map((_, at) => runAt(at)))).toEqual(new Set([small.slice(0, 8)]));
   });
 
-  test('rises when workers take messages, but not when a cancel removes messages from the queue', async () => {
+  test('is not raised when a cancel removes messages from the queue, because no worker has consumed them', async () => {
     const engine = await world.engine();
     const cancelled = await world.begin(engine, wide, large);
     await world.begin(engine, wide, small);
@@ -163,7 +163,7 @@ describe('a Workflow step whose countdown or retry backoff has passed', () => {
     },
   );
 
-  test("goes ahead of directly sent tasks only up to half of the workers' capacity", async () => {
+  test('is queued ahead of tasks that clients sent directly, but with no more tasks than half of what the workers can run at once', async () => {
     const first = await publishedFirst({ map: { ...delayed, range: 8 } }, 1);
     expect(first).toEqual([true, true, true, true, true, false, false, false]);
   });

@@ -56,12 +56,15 @@ test.each([
   ['another task', { task: 'g' }, 'g'],
   ['a further argument', { args: [null] }, 'f'],
   ['no cache', { cache: undefined }, 'f'],
-])('a cached task runs again only if the call itself differs, checked for %s', async (_, changed, runs) => {
-  const ran = withOneCache({ f: () => 1, g: () => 1 });
-  const call = { task: 'f', kwargs: { a: 'ü', b: [{ x: 1, y: 2 }] }, cache: day };
-  await ran(call);
-  expect(await ran(JSON.parse(JSON.stringify({ ...call, ...changed })) as object)).toBe(runs);
-});
+])(
+  'a cached task runs again only if its name, arguments or cache version change or caching is off (change: %s)',
+  async (_, changed, runs) => {
+    const ran = withOneCache({ f: () => 1, g: () => 1 });
+    const call = { task: 'f', kwargs: { a: 'ü', b: [{ x: 1, y: 2 }] }, cache: day };
+    await ran(call);
+    expect(await ran(JSON.parse(JSON.stringify({ ...call, ...changed })) as object)).toBe(runs);
+  },
+);
 
 test("a map's item shares its cache entry with a single call of the same task and argument, also if the map uses chunks", async () => {
   const ran = withOneCache({ f: (x: number) => x });
@@ -131,7 +134,7 @@ describe('cached maps that process their items in chunks or batches', () => {
     expect(run.calls.at(-1)?.task).not.toBe('embed');
   });
 
-  test('give null for the items of a failed batch, and still give the results of cached items between those', async () => {
+  test('return null for the items of a failed batch, and still return the cached results of the other items', async () => {
     const { run } = await after(embed([1, 2, 3]), embed([1, 13, 2, 20, 3], { maxFailures: 1 }));
     expect(run.result).toEqual([10, null, 20, null, 30]);
   });
@@ -156,7 +159,7 @@ describe('cached maps that process their items in chunks or batches', () => {
     expect(batches).toEqual([[0, 1, 2], [3]]);
   });
 
-  test('compute the new items in one batch, even if the operator needs several cycles to look up all items', async () => {
+  test('compute all new items in one batch, even if they are scattered among thousands of cached items', async () => {
     const old = Array.from({ length: 4_500 }, (_, at) => 100 + at);
     const over = old.flatMap((item) => (item % 45 === 0 ? [-item, item] : [item]));
     const { run, batches } = await after(embed(old, { batch: 300 }), embed(over, { batch: 100 }));

@@ -70,7 +70,7 @@ describe('a map that caches its results and processes its items in batches', () 
     expect(shown(driver).result).toEqual([200, 10, 210, 20]);
   });
 
-  test('computes a batch of cached items if their entries disappear before the batch is due', async () => {
+  test('computes items that were cached at the start of the run if their cache entries expire before they are needed', async () => {
     const { world, engine } = await withThreeItems();
     const driver = await world.start(engine, 'b', embed([20, 1, 2], { countdown: '2h' }));
     await world.clock.pause(2 * 3_600_000 + 1_000);
@@ -96,7 +96,7 @@ describe('a map that caches its results and processes its items in batches', () 
   });
 
   test.each([{ maxEntries: 6 }, { maxBytes: 4_000 }])(
-    'caches whole batches instead of items if the items would exceed the cache limit %o, so that other entries stay',
+    'stores one cache entry for each batch if one for each item would exceed the cache limit %o and evict other entries',
     async (bound) => {
       const [world, bounds] = [new CacheWorld(), { ...defaultCacheLimits, ...bound }];
       const store = new MemoryCacheStore({ nowMs: () => world.clock.nowMs(), bounds });
@@ -199,7 +199,7 @@ describe('the container image that computed a cached result', () => {
     ['one of two', ['app:1', 'app:2'], 1, '1 from the cache, 1 produced by another image (app:1 or app:2)'],
     ['an unknown one', [], 1, '1 from the cache, 1 produced by an unknown image'],
   ])(
-    "is shown in the Workflow's status, and with `sameImage` decides whether the cached result is used: %s",
+    'is named in the status if it differs from the current image, and `sameImage` then forces a recomputation (image: %s)',
     async (_, running, cachedByOtherImage, words) => {
       const { world, engine, images } = await withImages();
       images.running = running;

@@ -39,7 +39,7 @@ describe('a task whose result is found in the cache', () => {
     });
   });
 
-  test('within nested maps is counted as cached in the status of each enclosing map, and once for the run', async () => {
+  test("inside nested maps is counted as cached in the status of each enclosing map, but only once in the run's total", async () => {
     const { world, engine } = await opened();
     const spec = { map: { over: [[1, 2], [3]], each: { map: { task: 'embed', cache } } } };
     await world.start(engine, 'a', spec);
@@ -58,7 +58,7 @@ describe('a task whose result is found in the cache', () => {
     expect(await world.results.read([resultTaskId])).toEqual([expect.stringContaining('"result": "model"')]);
   });
 
-  test("does not extend the life of the cache entry, and uses the entry only if it is younger than the step's `ttl`", async () => {
+  test("uses that result only if it is younger than the step's `ttl`, and does not extend the life of the cache entry", async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.workAll();
@@ -105,7 +105,7 @@ describe('identical calls of a cached task that are due at the same time', () =>
     ['fails', (world) => world.fail(world.take())],
     ['is cancelled', (_, __, first) => first.configure({ ...first.run.settings, cancel: true })],
     ['is deleted', (_, engine, first) => engine.withdraw(first)],
-  ])('wait for the first call, and one of them runs instead when the first %s', async (_, end) => {
+  ])('wait for the first of them, and one waiting call runs in its place if that first call %s', async (_, end) => {
     const { world, engine } = await opened();
     const first = await world.start(engine, 'a', { ...train, retry: { backoff: '5m' } });
     const others = [await world.start(engine, 'b', train), await world.start(engine, 'c', train)];
@@ -117,7 +117,7 @@ describe('identical calls of a cached task that are due at the same time', () =>
     expect(world.waiting).toEqual([]);
   });
 
-  test('run once even if a restarted operator resumes the waiting run first and has no result in memory', async () => {
+  test('run only once even if, after an operator restart, the waiting run is resumed before the run that is computing the result', async () => {
     const { world, engine } = await opened();
     const spec = { chain: [{ task: 'load' }, train] };
     await world.start(engine, 'a', spec);
@@ -146,7 +146,7 @@ describe('identical calls of a cached task that are due at the same time', () =>
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('stay listed as waiting in the status after an operator restart, until the operator has checked them again', async () => {
+  test('are still shown as waiting for the first call right after an operator restart', async () => {
     const { world, engine } = await opened();
     const spec = { map: { task: 'train', over: [1], cache } };
     await world.start(engine, 'a', spec);

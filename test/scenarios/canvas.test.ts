@@ -125,12 +125,15 @@ describe('`when` conditions and references to the results of named steps', () =>
   test.each([
     { why: 'is true', first: 5, want: ['big', [5]] },
     { why: "is false, which passes the step's input on", first: 1, want: ['add', [1]] },
-  ])('the next step gets the right input after a condition that $why', async ({ first, want }) => {
-    const big = { task: 'big', when: 'result > 3' };
-    const { calls, root } = await ran({ chain: [{ task: 'add', args: [first] }, big, { task: 'add' }] });
-    expect(root).toBe('Succeeded');
-    expect(calls[1]).toEqual(want);
-  });
+  ])(
+    'a step with a `when` condition is run or skipped, and the chain continues, when the condition $why',
+    async ({ first, want }) => {
+      const big = { task: 'big', when: 'result > 3' };
+      const { calls, root } = await ran({ chain: [{ task: 'add', args: [first] }, big, { task: 'add' }] });
+      expect(root).toBe('Succeeded');
+      expect(calls[1]).toEqual(want);
+    },
+  );
 
   test('a step whose condition is false gives null in a list of results', async () => {
     const group = [{ task: 'add', when: 'result > 3' }, { task: 'add' }];
@@ -356,7 +359,7 @@ describe('a task that no worker runs in time', () => {
     { why: 'waitLimit', given: { waitLimit: '10s' }, want: 'WaitLimitExceeded' },
     { why: 'expires', given: { expires: '10s' }, want: 'Expired' },
   ])(
-    'fails at its $why limit, counted from when it was due, even while the operator holds it back from the queue',
+    'fails when its `$why` time has passed, even if the operator has not yet put it into the queue',
     async ({ given, want }) => {
       const world = new RunWorld();
       world.slots = 2;
@@ -385,13 +388,16 @@ describe('a task that no worker runs in time', () => {
   test.each([
     { why: 'waited too long', given: { waitLimit: '10s' }, want: 'WaitLimitExceeded' },
     { why: 'expired', given: { expires: '10s' }, want: 'Expired' },
-  ])("stores a failure for the waiting client if it is the run's only task and $why", async ({ given, want }) => {
-    const world = new RunWorld();
-    const driver = await world.begin(await world.engine(), { task: 'add', ...given });
-    await world.clock.advance(10_000);
-    const [text] = await world.results.read([rootIdOf(driver.run.identity)]);
-    expect(JSON.parse(text ?? '{}')).toMatchObject({ status: 'FAILURE', result: { exc_type: want } });
-  });
+  ])(
+    "has its failure stored in the result backend if it is the run's only task and has $why",
+    async ({ given, want }) => {
+      const world = new RunWorld();
+      const driver = await world.begin(await world.engine(), { task: 'add', ...given });
+      await world.clock.advance(10_000);
+      const [text] = await world.results.read([rootIdOf(driver.run.identity)]);
+      expect(JSON.parse(text ?? '{}')).toMatchObject({ status: 'FAILURE', result: { exc_type: want } });
+    },
+  );
 
   test('fails as expired if a worker finds that it has expired', async () => {
     const world = new RunWorld();
@@ -400,7 +406,7 @@ describe('a task that no worker runs in time', () => {
     expect(summarise(driver.run.identity, driver.run.view, new Map()).failures).toMatchObject([{ type: 'Expired' }]);
   });
 
-  test('is reported as the reason why the run ended if somebody revoked it', async () => {
+  test('ends the run as Cancelled, with a TaskRevokedError in the status, if somebody revoked it', async () => {
     const world = new RunWorld();
     const driver = await world.begin(await world.engine(), spec);
     await world.revoke(world.take(), 'revoked');

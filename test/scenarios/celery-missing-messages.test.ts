@@ -102,7 +102,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(stateOf(driver)).toBe('Succeeded');
   });
 
-  test('makes the operator ask the workers about it only after a period without progress', async () => {
+  test('does not make the operator query the workers as long as the run keeps making progress', async () => {
     const world = new CeleryWorld();
     await world.begun({ chain: [{ task: 'add', args: [1] }, { task: 'add' }, { task: 'add' }] });
     for (let step = 0; step < 3; step += 1) {
@@ -139,7 +139,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.take().id).not.toBe(lost.id);
   });
 
-  test('runs again if its worker is unknown and workers keep restarting, and fails with WorkerLost after three such retries', async () => {
+  test('is resent three times and then fails with WorkerLost, if workers keep restarting and it is unknown which one took the task', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     for (let attempt = 0; attempt <= 3; attempt += 1) {
@@ -151,7 +151,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(failureOf(driver).type).toBe('WorkerLost');
   });
 
-  test('runs once more if its worker is unknown, and then fails with NoResult if no worker has died', async () => {
+  test('is resent once and then fails with NoResult, if no worker has died and it is unknown which one took the task', async () => {
     const world = new CeleryWorld();
     world.census = ageing(world);
     const driver = await world.begun();
@@ -197,7 +197,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.take().id).not.toBe(taken.id);
   });
 
-  test('runs again if it is an errback that was wrapped in a `celery.chord_unlock` message', async () => {
+  test('is resent if it is an errback, which Celery workers receive inside a `celery.chord_unlock` message', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun({ task: 'boom', linkError: [{ task: 'told' }] });
     await world.fail(world.take());
@@ -281,7 +281,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.waiting).toEqual([]);
   });
 
-  test('runs again at once if the restarted operator saw it running on a worker that was then killed', async () => {
+  test("is resent within a minute of its worker's death if the operator had seen it running since the operator's last restart", async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -295,7 +295,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('runs again at once if the restarted operator saw it waiting in its queue', async () => {
+  test("is resent within a minute of disappearing if the operator had seen it in its queue since the operator's last restart", async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -323,7 +323,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(stateOf(driver)).toBe('Succeeded');
   });
 
-  test("is not looked for among the workers if its queue uses a broker other than the run's own", async () => {
+  test('is not resent, and no worker is asked about it, if its queue is on a different broker than the run', async () => {
     const world = new CeleryWorld();
     const { router } = world;
     world.router = (task, queue) => ({ ...router(task, queue), queriesWorkers: false });

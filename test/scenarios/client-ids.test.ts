@@ -108,7 +108,7 @@ describe('a task id that a Celery client chose for a task in its canvas', () => 
     expect([driver.isConcluded, site.waiting]).toEqual([true, []]);
   });
 
-  test('does not return the earlier results when the same canvas is sent again', async () => {
+  test('does not make the tasks reuse their earlier results when the same canvas is sent again with the same ids', async () => {
     const { site, engine, plan } = await begun({ chain: [task('a'), task('b')] });
     await site.workAll();
     await site.send(engine, plan, 'c');
@@ -161,7 +161,7 @@ describe('every task id that a Celery client chose gets a final state in the res
     ['what follows a failed body', { chain: [{ group: [task('a'), task('b')] }, boom('c'), task('d')] }, { d: failed }],
     ['a callback that is not called', { ...boom('a'), link: [{ task: 'b' }] }, { b: revoked }],
     ['a step whose condition is false', { chain: [task('a'), task('b', { when: 'false' })] }, { b: 1 }],
-  ])('also for tasks that never run: %s', async (_, spec, ends) => {
+  ])('even if its task never runs: %s', async (_, spec, ends) => {
     const { site } = await begun(spec);
     await site.workAll();
     expect(await site.ends(...Object.keys(ends))).toEqual(Object.values(ends));
@@ -206,7 +206,7 @@ describe('every task id that a Celery client chose gets a final state in the res
     ],
     ['whose value the next one has got', { chain: [task('a'), task('b')] }, [1, 2]],
     ['that failed', { group: [boom('a'), task('b')] }, [failed, 1]],
-  ])('after a Redis data loss, for a task %s', async (_, spec, ends) => {
+  ])('even if Redis loses its data after the task has ended, for a task %s', async (_, spec, ends) => {
     const { site, driver } = await begun(spec);
     const first = site.take();
     await (first.task === 'boom' ? site.fail(first) : site.succeed(first, 1));
@@ -223,7 +223,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
   const revoked = 'REVOKED TaskRevokedError';
 
   test.each(['a', 'b'])(
-    'revokes task %s and any later task of a two-task chain whose queue no worker serves yet',
+    'ends task %s of a queued chain of the tasks a and b as REVOKED, along with any task after it',
     async (id) => {
       const { site, driver } = await begun({ chain: [task('a'), task('b')] });
       await site.clientRevokes(id);
@@ -244,7 +244,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
     },
   );
 
-  test("does not affect the task's retries if the operator itself sent the revoke", async () => {
+  test("does not prevent the task's retry if the revoke came from the operator rather than from a client", async () => {
     const { site, driver } = await begun({ chain: [task('a', again), task('b')] });
     const first = site.take();
     const [encodedId] = headersOf(first)['arpeggio_step_id'] as [string];
@@ -255,7 +255,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
     expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[1, 2], true]);
   });
 
-  test('does not affect a canvas that is sent again if the operator itself sent the revoke', async () => {
+  test('does not stop a new canvas with the same id if the revoke came from the operator rather than from a client', async () => {
     const { site, engine, plan, driver } = await begun(task('a'));
     const [encodedId] = headersOf(site.take())['arpeggio_step_id'] as [string];
     site.heard.add(['a', encodedId], { atMs: site.clock.nowMs(), terminates: true });
@@ -291,7 +291,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
   });
 });
 
-describe('when a worker stores REVOKED for a task that it has not received', () => {
+describe('when a worker answers a revoke broadcast by storing REVOKED for a task that it has not received', () => {
   const revoked = 'REVOKED TaskRevokedError';
   /** Celery's workers do this for every id that they are told to revoke, whichever queues they serve. */
   const storeRevoked = (site: Site, id: string) => site.revoke({ id, task: 'add', args: [], raw: '' }, 'revoked');
@@ -311,7 +311,7 @@ describe('when a worker stores REVOKED for a task that it has not received', () 
   }
 
   test.each(['before', 'after'])(
-    'the operator removes the task from its queue if it hears the revoke %s that result is stored',
+    'the operator removes the task from its queue if the broadcast reaches the operator %s REVOKED is stored',
     async (when) => {
       const { site, driver } = await begun({ chain: [task('a'), task('b')] });
       if (when === 'before') site.heard.add(['a'], { atMs: site.clock.nowMs(), terminates: false });
@@ -339,7 +339,7 @@ describe('when a worker stores REVOKED for a task that it has not received', () 
     expect(site.waiting).toEqual([b.raw]);
   });
 
-  test('the operator combines its searches of the queue when this happens to several tasks at once', async () => {
+  test('the operator removes several such tasks from their queue without a separate scan of the queue for each', async () => {
     const ids = ['a', 'b', 'c', 'd'];
     const { site, driver, searched, answer } = await withSlowBroker({ group: ids.map((id) => task(id)) });
     for (const id of [...ids, ...ids]) await storeRevoked(site, id);
@@ -375,7 +375,7 @@ describe('when a worker stores REVOKED for a task that it has not received', () 
     expect(await site.ends('a', 'b')).toEqual([1, 2]);
   });
 
-  test('the task ends a little later if another worker has taken and discarded its message', async () => {
+  test('the task and the rest of its chain end as REVOKED within seconds if another worker has taken and discarded its message', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.revoke(site.take(), 'revoked');
     await site.clock.advance(4_000);
@@ -383,7 +383,7 @@ describe('when a worker stores REVOKED for a task that it has not received', () 
   });
 
   test.each(['expired', 'terminated'])(
-    'the operator does not search the queue if the stored reason is that the task was %s',
+    'the operator does not scan the queue for the task if the REVOKED result says that the task was %s',
     async (why) => {
       const { site, driver, searched } = await withSlowBroker(task('a'));
       await site.revoke(site.take(), why);

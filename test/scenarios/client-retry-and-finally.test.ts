@@ -37,7 +37,7 @@ describe('a canvas that the TypeScript client builds with `retry` and `finally`'
     },
   );
 
-  test("shows both options in the same form as a Workflow's spec", () => {
+  test('has `retry` and `finally` in its spec when it is converted to a Workflow or to YAML', () => {
     expect(canvas.toWorkflow(options).spec).toMatchObject({
       chain: [{ retry: { maxRetries: 2, backoff: '30s', jitter: false } }, { task: 'flaky' }],
       finally: [{ task: 'cleanUp' }],
@@ -45,7 +45,7 @@ describe('a canvas that the TypeScript client builds with `retry` and `finally`'
     expect(canvas.toYaml(options)).toMatch(/retry:[^]*finally:/);
   });
 
-  test('does not run if somebody has edited the `finally` tasks in the spec of its Workflow', async () => {
+  test('is refused if it is converted to a Workflow whose `finally` tasks somebody then edits', async () => {
     const workflow = canvas.toWorkflow(options);
     const edited = { ...workflow, spec: { ...workflow.spec, finally: [{ task: 'flaky' }] } };
     await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow(

@@ -18,7 +18,7 @@ function holdNextWrite({ store }: RunWorld) {
 }
 
 describe('when a Redis connection is closed while the operator is processing a run', () => {
-  test('the results that the operator had received stop counting against its memory limit', async () => {
+  test('the operator releases the memory that it had reserved for the task results already received', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ seen: 1_000 });
     for (let time = 0; time < 3; time += 1) {
@@ -35,7 +35,7 @@ describe('when a Redis connection is closed while the operator is processing a r
     expect(memory.seen.limitPerEngine).toBe(1_000);
   });
 
-  test('the results that the operator was about to fetch stop counting against its memory limit', async () => {
+  test('the operator releases the memory that it had reserved for the task results still to be fetched', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ held: { run: 0, namespace: 0, all: 0 } });
     const engine = await world.engine({ memory });

@@ -34,13 +34,13 @@ function report({ results }: RunWorld, { id }: Taken, attempt: AttemptState) {
   return results.store([{ id: latestAttemptEventIdOf(id)!, text: JSON.stringify(event) }]);
 }
 
-test('a deleted run frees its place under a concurrency limit at once if none of its tasks has started', async () => {
+test('a deleted run stops counting against its limit on concurrent runs at once if none of its tasks has started', async () => {
   const { engine, driver } = await holding();
   await engine.withdraw(driver);
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a deleted run without a concurrency limit is removed without waiting for its tasks to stop', async () => {
+test('a deleted run that has no limit on concurrent runs is removed without waiting for its tasks to stop', async () => {
   const { world, engine, driver } = await holding({});
   world.take();
   await engine.withdraw(driver);
@@ -48,7 +48,7 @@ test('a deleted run without a concurrency limit is removed without waiting for i
   expect((await world.store.read(driver.run.key))?.head).not.toHaveProperty('permit');
 });
 
-test('a deleted run keeps its place under a concurrency limit until its running task has ended, and sends no more tasks', async () => {
+test('a deleted run sends no more tasks, but counts against its limit on concurrent runs until its running task has ended', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   await engine.withdraw(driver);
@@ -59,7 +59,7 @@ test('a deleted run keeps its place under a concurrency limit until its running 
   expect([await usage(engine), world.waiting]).toEqual([free, []]);
 });
 
-test('a deleted run keeps its place under a concurrency limit while a task that one of its steps started with `replace` is running', async () => {
+test('a deleted run counts against its limit on concurrent runs while a task that it started with `replace` is still running', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   const parts = new Map([[`member${partRanSuffix}`, '1']]);
@@ -74,7 +74,7 @@ test('a deleted run keeps its place under a concurrency limit while a task that 
   expect(await usage(engine)).toEqual(free);
 });
 
-test("a deleted run's task that does not stop is revoked again, and the run keeps its place under a concurrency limit for 30 seconds", async () => {
+test('a deleted run whose task does not stop revokes the task again, and counts against its limit on concurrent runs for 30 seconds', async () => {
   const { world, engine, driver } = await holding();
   const { id } = world.take();
   await engine.withdraw(driver);
@@ -86,7 +86,7 @@ test("a deleted run's task that does not stop is revoked again, and the run keep
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a deleted run keeps its place under a concurrency limit while a worker reports running its task, even if REVOKED is stored', async () => {
+test('a deleted run counts against its limit on concurrent runs while a worker reports running its task, even if REVOKED is stored', async () => {
   const { world, engine, driver } = await holding();
   const task = world.take();
   await report(world, task, 'Begun');
@@ -104,7 +104,7 @@ describe.each(['cancelled', 'deleted'])('a %s run', (how) => {
     { stored: 'by a worker that does not hold it', why: 'revoked', worker: undefined, isBegunLate: true },
     { stored: 'by its own worker, with result_extended', why: 'terminated', worker: 'celery@pod', isBegunLate: false },
   ])(
-    'waits until its task has really stopped, although the state REVOKED was already stored $stored',
+    "does not move on until the worker reports that the run's task has stopped, even if REVOKED was already stored $stored",
     async ({ why, worker, isBegunLate }) => {
       const { world, engine, driver } = await holding();
       const task = world.take();
@@ -127,7 +127,7 @@ describe.each(['cancelled', 'deleted'])('a %s run', (how) => {
   );
 });
 
-test('after an operator restart, a deleted run still has its place under a concurrency limit, and its grace period starts again', async () => {
+test('after an operator restart, a deleted run whose task is still running counts against its limit on concurrent runs for another 30 seconds', async () => {
   const { world, engine, driver } = await holding();
   world.take();
   await engine.withdraw(driver);
@@ -142,7 +142,7 @@ test('after an operator restart, a deleted run still has its place under a concu
   expect(await usage(next)).toEqual(free);
 });
 
-test('a run that seemed deleted keeps its place under a concurrency limit if the operator resumes it while its tasks are being stopped', async () => {
+test('a run that the operator mistook for deleted and then resumed keeps counting against its limit on concurrent runs', async () => {
   const { world, engine, driver } = await holding();
   world.take();
   engine.forget(driver);

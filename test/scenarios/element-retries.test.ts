@@ -20,7 +20,7 @@ describe('`retry` on a group, chord or map that exceeded its `maxFailures`', () 
     ['a group', { for: ['TooManyFailures'] }, 3, group],
     ['a group', { when: 'error.type != "TooManyFailures"' }, 1, group],
   ])(
-    'matches its conditions against the error: %s with the policy %j gets %i attempts',
+    "retries only if the policy's conditions match the member's error or TooManyFailures: %s with the policy %j gets %i attempts",
     async (_, policy, attempts, element) => {
       const run = await runWorkflow({ ...element, retry: { maxRetries: 2, ...policy } }, { tasks });
       expect(run.calls.filter(({ task }) => task === 'upload')).toHaveLength(attempts);
@@ -54,7 +54,7 @@ describe("when a Workflow is retried after a step's `finally` cleanup has run", 
       path: '',
     },
   ])(
-    '$what restarts from its beginning only with `retrySetup`, and a warning names that step',
+    'the step restarts from its first task with `retrySetup`, and from its failed task otherwise: $what',
     async ({ step, path }) => {
       const spec = { chain: [cleaned('earlier'), step, cleaned('later')], finally: [{ task: 'notify' }] };
       const run = await ComposedRun.begin(spec);
@@ -69,7 +69,7 @@ describe("when a Workflow is retried after a step's `finally` cleanup has run", 
     },
   );
 
-  test('`retrySetup` with `retryItems` restarts a map item whose failure `maxFailures` had tolerated', async () => {
+  test('a failed map item that `maxFailures` had tolerated restarts from its first task if `retryItems` and `retrySetup` are set', async () => {
     const run = await ComposedRun.begin({ map: { range: 1, each: job, maxFailures: 1 } });
     await run.world.workAll();
     await run.configure({ retryFailed: 1, retryItems: true, retrySetup: true });

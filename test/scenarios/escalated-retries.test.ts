@@ -41,7 +41,7 @@ async function retriesDue(): Promise<{ readonly engine: RunEngine; readonly driv
 }
 
 describe('items of a map that are retried on another queue (`escalateTo`)', () => {
-  test('make room for other tasks in their original queue', async () => {
+  test('stop counting against the backlog limit of their original queue, so that further items are sent there', async () => {
     world.slots = 10;
     await world.begin(await world.engine(), wide);
     for (let at = 0; at < 5; at += 1) await world.fail(world.take());
@@ -63,7 +63,7 @@ describe('items of a map that are retried on another queue (`escalateTo`)', () =
     expect(driver.isConcluded).toBe(true);
   });
 
-  test('do not hold up the other items while the other queue is full, and count towards its backlog', async () => {
+  test('wait in the operator while that other queue is full, and do not hold up the remaining items', async () => {
     const { engine, driver } = await retriesDue();
     expect(world.waiting).toHaveLength(92);
     expect(engine.heldBack()).toEqual(

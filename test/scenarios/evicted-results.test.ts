@@ -100,7 +100,7 @@ describe('a run whose results are too large for the operator to keep in memory',
     expect(driver.losses).toMatchObject({ runAgain: 1 });
   });
 
-  test('counts the items of many lists by loading a few lists at a time', async () => {
+  test('loads only a few results at a time when it counts their items for the next map', async () => {
     const spec = { chain: [{ map: { task: 'lists', range: 80, chunk: 2 } }, { map: { task: 'each' } }] };
     const { world, memory, fetched } = await begun(spec, 1024 * kib);
     let most = 0;
@@ -153,7 +153,7 @@ describe("under the operator's memory limit, a large message or result of a run"
     expect([stateOf(first), stateOf(second)]).toEqual(['Active', 'Active']);
   });
 
-  test("is stored only once as the run's final result, however many runs end together", async () => {
+  test('is still stored as the final result when several runs end at once, and its memory is released afterwards', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ work: { namespace: 1, all: 1 } });
     const engine = await world.engine({ memory });

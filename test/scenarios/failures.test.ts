@@ -7,7 +7,7 @@ const boom = { task: 'boom' };
 const add = { task: 'add', args: [1] };
 const goesOn = { onFailure: 'Continue' } as const;
 
-describe('a step with `onFailure: Continue` passes null to the next step', () => {
+describe('a step with `onFailure: Continue`', () => {
   test.each([
     {
       why: 'of a chord whose header failed, even if its body may also fail',
@@ -26,7 +26,7 @@ describe('a step with `onFailure: Continue` passes null to the next step', () =>
     { why: 'of a map that gets no list', element: { map: { task: 'never' } } },
     { why: 'of a nested map that gets no list', element: { chain: [{ map: { task: 'never' } }] } },
     { why: 'of a map of which one member failed', element: { map: { task: 'boom', over: [1] } } },
-  ])('after the failure $why', async ({ element }) => {
+  ])('calls its errback and passes null to the next step after the failure $why', async ({ element }) => {
     const told = { linkError: [{ task: 'told' }], link: [{ task: 'linked' }] };
     const { root, calls, names, status } = await ran({ chain: [add, { ...element, ...goesOn, ...told }, add] });
     expect(root).toBe('Succeeded');
@@ -137,7 +137,7 @@ describe('a step that fails although none of its tasks has failed', () => {
   test.each([
     { why: 'a map without a list', element: { map: { task: 'add' } } },
     { why: 'a group whose condition cannot be evaluated', element: { group: [{ task: 'add' }], when: 'result.x' } },
-  ])("is reported to the `finally` task under the step's own id: $why", async ({ element }) => {
+  ])('is listed by its own id among the failures that the `finally` task receives: $why', async ({ element }) => {
     const { calls } = await ran({ chain: [{ task: 'add', args: [1] }, element], finally: [{ task: 'clean' }] });
     const [, [outcome]] = calls.at(-1) as [string, [{ failed: string[] }]];
     expect(outcome.failed.map((id) => decodeTaskId(id))).toMatchObject([{ step: 2, member: 0, round: 0 }]);

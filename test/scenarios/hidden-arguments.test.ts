@@ -82,7 +82,7 @@ test.each([
   ['a text that is cut within an escape', '"'.repeat(600), true, `('${'"'.repeat(511)}'...,)`],
   ['a hidden result', secret, false, '(...)'],
 ])(
-  'the message of a step that receives %s from the previous step has the matching `argsrepr` header',
+  "the `argsrepr` header of a step's message shows the previous step's result as Python would print it, unless the result is hidden: %s",
   async (_name, value, showResult, argsrepr) => {
     const { workflow } = read(chain([sig('a', [1, 'x']), sig('b', [], { kwargs: { customer: 'acme' } })]));
     const { hidesResults = false } = settingsOf({

@@ -22,7 +22,7 @@ function shown(driver: RunDriver, showResult: boolean): WorkflowStatus {
   return statusOf(reportOf(driver), { generation: 1, nowMs: 0, timeText: String, showResult });
 }
 
-test("with results hidden, a Workflow's status omits error messages and what tasks report, but shows the kind of failure", async () => {
+test("with `showResult: false`, a Workflow's status shows the types of errors but omits their messages and the tasks' progress data", async () => {
   const world = new RunWorld();
   const again = { task: 'again', retry: { backoff: '5m', jitter: false } };
   const spec = { group: [again, { task: 'reports' }, { task: 'fails', linkError: [{ task: 'told' }] }] };
@@ -42,7 +42,7 @@ test("with results hidden, a Workflow's status omits error messages and what tas
   expect(discreet.handlers).toMatchObject([{ task: 'told', type: 'ValueError', message: 'ValueError' }]);
 });
 
-test("the operator's own failure messages are shown even with results hidden, because they contain no task data", async () => {
+test("with `showResult: false`, the status still shows the operator's own failure messages, because they contain no task data", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { chain: [{ task: 'a' }, { map: { task: 'b' } }] });
   await world.succeed(world.take(), secret);
@@ -54,7 +54,7 @@ test("the operator's own failure messages are shown even with results hidden, be
   expect(conditions?.[0]?.message).toContain('make the previous step return a list');
 });
 
-test("with results hidden, a `retry.when` condition that cannot be evaluated is reported without the text of the task's error", async () => {
+test("with `showResult: false`, a `retry.when` condition that cannot be evaluated is reported without the text of the task's error", async () => {
   const world = new RunWorld();
   const driver = await world.begin(await world.engine(), { task: 'a', retry: { when: 'int(error.message) > 500' } });
   await store(world, world.take(), 'FAILURE', { exc_type: 'E', exc_message: [secret], exc_module: 'm' });
@@ -90,7 +90,7 @@ test("a Workflow's status shows the error of a task that retries itself, but the
   );
 });
 
-test("a `repeat` loop that uses up its iterations keeps their results out of the Workflow's status, and is not explained as a failed task", async () => {
+test('the status of a Workflow whose `repeat` loop failed by reaching `maxTimes` does not reveal the results of the iterations', async () => {
   const world = new RunWorld();
   const repeat = { body: { task: 'fit', immutable: true }, until: 'result.loss < 0.1', maxTimes: 2 };
   const driver = await world.begin(await world.engine(), { repeat });

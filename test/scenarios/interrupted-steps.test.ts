@@ -5,7 +5,7 @@ import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { RunWorld } from './run-world.ts';
 
 test.each(['receives', 'misses'])(
-  "a step's `timeLimit` stops counting after a stopping worker has requeued the step, when the operator %s the worker's report",
+  'a step does not hit its `timeLimit` while it waits after a stopping worker requeued it (the operator %s the requeue report)',
   async (how) => {
     const world = new RunWorld();
     const spec = { task: 'add', timeLimit: '30s' };

@@ -53,7 +53,7 @@ test('large values stored outside Redis can be mixed with small ones in lists an
   expect(run.result).toEqual([2, 0, 1, 2].map((count) => count * 1024 ** 2));
 });
 
-test('a task can receive single fields of a large result stored outside Redis, and each field has its own cache entry', async () => {
+test('a task can receive a single field of a large result stored outside Redis, and calls with different fields are cached separately', async () => {
   const of = (field: string) => ({
     task: 'long',
     immutable: true,
@@ -161,7 +161,7 @@ test('a task gets its large argument again when it retries itself, and when the 
   expect(run.callsOf('make')).toHaveLength(1);
 });
 
-describe('with an object store, a list of more than 16 MiB is delivered without further settings', () => {
+describe('with an object store and default size limits, a list of more than 16 MiB', () => {
   const workflow = (spec: object): string => queue.slice(queue.lastIndexOf('apiVersion')) + JSON.stringify(spec);
   const part = (item: number): string => String(item).padEnd(100_000);
   const tasks = {
@@ -172,7 +172,7 @@ describe('with an object store, a list of more than 16 MiB is delivered without 
   const upTo200 = Array.from({ length: 200 }, (_, at) => at);
 
   test.each([{ task: 'part' }, { task: 'part', chunk: 30 }, { task: 'parts', batch: 30 }])(
-    'when it comes from a map with %o',
+    'reaches the next task complete when it comes from a map with %o',
     async (map) => {
       const run = await runWorkflow(workflow({ chain: [{ map: { ...map, range: 200 } }, { task: 'numbers' }] }), {
         tasks,
@@ -181,7 +181,7 @@ describe('with an object store, a list of more than 16 MiB is delivered without 
     },
   );
 
-  test('when it is the final result', async () => {
+  test("is returned complete as the run's final result", async () => {
     const run = await runWorkflow(workflow({ map: { task: 'parts', batch: 30, range: 200 } }), { tasks });
     expect((run.result as string[]).map(Number)).toEqual(upTo200);
   });

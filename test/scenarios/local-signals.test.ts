@@ -34,7 +34,7 @@ describe("a user's test that runs a Workflow with `arpeggio/testing`", () => {
     expect(run.result).toBe(true);
   });
 
-  test('and sends no signal sees the `wait` step time out, or is told that the run cannot finish', async () => {
+  test('without sending a signal sees the `wait` step time out, or gets an error if the step would wait forever', async () => {
     const run = await runWorkflow(approval, { tasks });
     expect([run.failures[0]?.type, run.clock.elapsedMs / 3_600_000]).toEqual(['WaitLimitExceeded', expect.closeTo(48)]);
     await expect(runWorkflow(signOff, { tasks })).rejects.toThrow(/cannot finish.*sign-off/);

@@ -28,7 +28,7 @@ async function ran(spec: object, options = {}) {
   return { world, driver, ...(await seen(world, driver)) };
 }
 
-describe('with an object store, a task receives a list of results that is too long for a message', () => {
+describe('with an object store, a list of results that is too long for a message', () => {
   test.each<[what: string, spec: object, got: unknown[]]>([
     ['after a map', { chain: [map(30), reduce] }, [parts(30), {}]],
     ['after batches, of which the last is short', { chain: [batches(30), reduce] }, [parts(30), {}]],
@@ -62,19 +62,19 @@ describe('with an object store, a task receives a list of results that is too lo
       },
       [parts(30), {}],
     ],
-  ])('%s', async (_what, spec, got) => {
+  ])('reaches the next task complete and in order: %s', async (_what, spec, got) => {
     const { world, root } = await ran(spec);
     expect([root, world.got]).toEqual(['Succeeded', [got]]);
   });
 
-  test('while the run keeps little more of the list in Redis than fits into a message', async () => {
+  test("is kept mostly in the object store, with only about one message's worth of it in Redis", async () => {
     const { world, driver } = await ran({ chain: [batches(400), reduce] });
     const kept = [...((await world.store.read(driver.run.key))?.kept.values() ?? [])];
     expect(kept.filter((text) => String(text).includes('....'))).toHaveLength(3);
     expect([world.objects.size, world.got]).toEqual([97, [[parts(400), {}]]]);
   });
 
-  test('even if each result is small enough to stay in Redis, and without the operator reading the results', async () => {
+  test('reaches the next task without the operator reading the results, even if each result is small enough to stay in Redis', async () => {
     const spec = { chain: [map(2_500, { task: 'same' }), reduce] };
     const world = new JoiningWorld();
     const engine = await world.engine();
@@ -93,7 +93,7 @@ describe('with an object store, a task receives a list of results that is too lo
     expect([world.objects.size, world.got]).toEqual([0, [[upTo(2_500), {}]]]);
   });
 
-  test('under a special task name, so that a worker too old to read the list fails with advice to upgrade', async () => {
+  test('is sent under a special task name, so that a worker too old to read the list fails with advice to upgrade', async () => {
     const { world, driver } = await begun({ chain: [map(12), reduce] });
     await world.work(12);
     const { id, raw } = world.take();
@@ -107,19 +107,22 @@ describe('with an object store, a task receives a list of results that is too lo
   test.each([
     ['the operator still has them in memory', false, 31],
     ['the operator no longer has them', true, 61],
-  ])('after Redis lost the results while the task was queued, and %s', async (_what, isRestarted, calls) => {
-    const spec = { chain: [map(30), reduce] };
-    const { world, engine, driver } = await begun(spec);
-    await world.work(30);
-    if (isRestarted) engine.close();
-    world.store.loseResults(driver.run.key.uid);
-    if (isRestarted) await world.begin(await world.engine(), spec);
-    await world.perform(world.take());
-    await world.work();
-    expect([world.got, world.calls.length - 1]).toEqual([[[parts(30), {}]], calls]);
-  });
+  ])(
+    'still reaches the next task if Redis loses the results while that task is queued and %s',
+    async (_what, isRestarted, calls) => {
+      const spec = { chain: [map(30), reduce] };
+      const { world, engine, driver } = await begun(spec);
+      await world.work(30);
+      if (isRestarted) engine.close();
+      world.store.loseResults(driver.run.key.uid);
+      if (isRestarted) await world.begin(await world.engine(), spec);
+      await world.perform(world.take());
+      await world.work();
+      expect([world.got, world.calls.length - 1]).toEqual([[[parts(30), {}]], calls]);
+    },
+  );
 
-  test('again after `retryFailed`, but its errback does not receive the list', async () => {
+  test("is passed to a failed task again after `retryFailed`, but not to that task's errback", async () => {
     const { world, driver } = await begun({ chain: [map(30), { ...reduce, linkError: [{ task: 'tell' }] }] });
     await world.work(30);
     await world.fail(world.take());
@@ -133,7 +136,7 @@ describe('with an object store, a task receives a list of results that is too lo
     expect(world.got).toEqual([[parts(30), {}]]);
   });
 
-  test('and the cache identifies the list by its items, wherever they are stored', async () => {
+  test('gives a cache hit for the next task if it has the same items as before, wherever those items are stored', async () => {
     const world = new JoiningWorld();
     const engine = await world.engine({ memory: new RunsMemory({ held: { run: 0, namespace: 0, all: 0 } }) });
     for (const [nth, start] of [0, 1, 0].entries()) {
@@ -150,7 +153,7 @@ describe('with an object store, a task receives a list of results that is too lo
     expect(world.got.map(([list]) => list)).toEqual([parts(20), parts(21).slice(1)]);
   });
 
-  test('with cached and new items in their original order', async () => {
+  test('reaches the next task with cached and newly computed items in their original order', async () => {
     const over = (items: number[]) => ({
       chain: [{ map: { task: 'parts', over: items, batch: 4, cache: { ttl: '1h' } } }, reduce],
     });
@@ -206,23 +209,26 @@ describe('without an object store, a list of results that is too long for a mess
       10,
       'spec.chain[0]',
     ],
-  ])('stops %s at the first result that exceeds the limit, and suggests a remedy', async (_what, spec, calls, path) => {
-    const { world, driver } = await begun(spec, noStore);
-    await world.work(calls - 1);
-    expect(driver.run.view.evaluation.isStopping).toBeUndefined();
-    await world.work(1);
-    await world.clock.advance(1_000);
-    const { root, status, names } = await seen(world, driver);
-    expect([root, names.length, world.waiting]).toEqual(['Failed', calls, []]);
-    expect(status.failures?.[0]).toMatchObject({ path, type: 'ResultTooLarge' });
-    expect(status.failures?.[0]?.message).toMatch(
-      new RegExp(
-        `already total 1\\d{4} bytes, but spec\\S+ can receive at most ${listBytes}; .* values .*payloads.maxListBytes`,
-      ),
-    );
-  });
+  ])(
+    'fails the run with ResultTooLarge and a remedy as soon as the results exceed the limit, in %s',
+    async (_what, spec, calls, path) => {
+      const { world, driver } = await begun(spec, noStore);
+      await world.work(calls - 1);
+      expect(driver.run.view.evaluation.isStopping).toBeUndefined();
+      await world.work(1);
+      await world.clock.advance(1_000);
+      const { root, status, names } = await seen(world, driver);
+      expect([root, names.length, world.waiting]).toEqual(['Failed', calls, []]);
+      expect(status.failures?.[0]).toMatchObject({ path, type: 'ResultTooLarge' });
+      expect(status.failures?.[0]?.message).toMatch(
+        new RegExp(
+          `already total 1\\d{4} bytes, but spec\\S+ can receive at most ${listBytes}; .* values .*payloads.maxListBytes`,
+        ),
+      );
+    },
+  );
 
-  test('is still measured correctly after another operator resumes the run', async () => {
+  test('still fails the run if another operator took the run over while the results were being collected', async () => {
     const spec = { chain: [map(500), reduce] };
     const { world, engine } = await begun(spec, noStore);
     await world.work(9);

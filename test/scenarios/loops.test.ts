@@ -54,9 +54,12 @@ describe('a `repeat` loop', () => {
       repeat: { body: { ...plusOne, when: 'false' } },
       end: { names: [], root: 'Succeeded' },
     },
-  ])('ends as its `until` and `maxTimes` say: $why', async ({ repeat, end }) => {
-    expect(await ran({ repeat: { body: plusOne, maxTimes: 3, ...repeat } })).toMatchObject(end);
-  });
+  ])(
+    'ends when its `until` condition is true, it has run `maxTimes` times or something fails: $why',
+    async ({ repeat, end }) => {
+      expect(await ran({ repeat: { body: plusOne, maxTimes: 3, ...repeat } })).toMatchObject(end);
+    },
+  );
 
   test('lets its `until` condition and later steps read the results of its last iteration by name', async () => {
     const body = { chain: [{ ...plusOne, name: 'inner' }, plusOne] };
@@ -124,7 +127,7 @@ describe('a `repeat` loop', () => {
     expect(ids.size).toBe(506);
   });
 
-  test("is listed by the operator's data API with its latest iteration, or with the iteration that a selector names", async () => {
+  test("has the tasks of its latest iteration listed by the operator's API, unless a selector asks for other iterations", async () => {
     const run = await ComposedRun.begin({ repeat: { body: { map: { ...plusOne, range: 2 } }, maxTimes: 5 } });
     for (const result of [1, 2, 3, 4]) await run.succeed(result);
     const { identity, view } = run.driver.run;
@@ -175,7 +178,7 @@ describe('a `repeat` loop', () => {
     { fault: 'loseRedis', args: [3, 1] },
     { fault: 'loseAll', args: [1] },
   ] as const)(
-    'still reaches its result after a restart or data loss: after $fault the next call has the arguments $args',
+    'still reaches its result after an operator restart or a Redis data loss (fault: $fault, arguments of the next call: $args)',
     async ({ fault, args }) => {
       const run = await ComposedRun.begin({ repeat: { body: plusOne, until: 'result >= 5', maxTimes: 9 } });
       for (const result of [1, 2, 3]) await run.succeed(result);
@@ -247,7 +250,7 @@ describe('`retry` on a step that has several tasks, such as a chain', () => {
     expect((await run.seen()).stored?.result).toEqual([1, 2]);
   });
 
-  test("only the step's last failure counts for `onFailure` and `maxFailures`", async () => {
+  test('`onFailure` and `maxFailures` apply to the step only after its last retry has failed', async () => {
     const failing = { chain: [{ task: 'boom' }], retry: { ...noWait, maxRetries: 1 } };
     const { stored, names } = await ran({
       group: [failing, { ...failing, onFailure: 'Continue' }, plusOne],

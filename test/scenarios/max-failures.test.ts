@@ -54,7 +54,7 @@ describe('while the failures in a group, chord or map stay within `maxFailures`'
     expect((await seen(world, driver)).stored?.result).toEqual([7]);
   });
 
-  test("`retryFailed` keeps the nulls that a chord's body has already received for failed members", async () => {
+  test("a chord's body that is retried with `retryFailed` gets null for the failed members again, and those members do not rerun", async () => {
     const { world, driver } = await begun({ chord: { header: [boom, one], body: { task: 'body' }, maxFailures: 1 } });
     await world.fail(world.take());
     await world.succeed(world.take(), 1);
@@ -148,7 +148,7 @@ describe('when the failures in a group, chord or map exceed `maxFailures`', () =
     expect((await seen(world, driver)).stored?.result).toEqual(['kept', null, 2, 3]);
   });
 
-  test('`retryFailed` reruns neither a member that succeeded with null from a failed dependency, nor that dependency', async () => {
+  test('`retryFailed` does not rerun a failed member if a member that depends on it has already succeeded with null as its input', async () => {
     const child = { chain: [{ task: 'child' }], dependsOn: ['parent'], linkError: [{ task: 'told' }] };
     const late = [
       { task: 'late', name: 'late' },
@@ -228,7 +228,7 @@ describe('a map with `batch`', () => {
     expect((await seen(world, driver)).message).toContain(`for items 0 to 1 failed with BatchMismatch: ${words};`);
   });
 
-  test("may return as much data for one batch as the batch's items could return one by one", async () => {
+  test('has a result size limit for each batch that is the limit for one item times the number of items', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 4, batch: 2 } });
     const text = (kib: number): string => 'x'.repeat(kib * 1024);
     await world.succeed(world.take(), [text(900), text(900)]);

@@ -130,9 +130,7 @@ describe.concurrent('a canvas whose workers send each next step themselves', () 
     expect(await lab.untilState(nameOf(small), 'Succeeded')).toMatchObject({ result: 'open', done: 3 });
   });
 
-  test('keeps showing its progress while the operator takes control to cancel it, and can then be retried', async ({
-    expect,
-  }) => {
+  test('keeps showing its progress while it is being cancelled, and can be retried afterwards', async ({ expect }) => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'steered')));
     await lab.untilCalled('steered');
     const cancelled = arpeggio('cancel', id);
@@ -149,15 +147,20 @@ describe.concurrent('a canvas whose workers send each next step themselves', () 
   test.for([
     { queue: 'resting', status: { pausedQueue: 'resting' }, says: 'TaskQueue resting is paused' },
     { queue: 'stuck', status: { stuckPool: 'stuck' }, says: 'WorkerPool stuck cannot run its pods' },
-  ])('reports in its status that its task waits because $says', async ({ queue, status, says }, { expect }) => {
-    const id = await sendSmall(call('gate', 'open', { queue }));
-    await expect.poll(async () => (await runOf(id)).status, { interval: 500 }).toMatchObject(status);
-    expect((await runOf(id)).status?.conditions?.[0]?.message).toContain(`waiting for a worker: ${says}`);
-    expect((await arpeggio('why', id)).stdout).toContain(`gate waits: ${says}`);
-    expect(await site.kindOf(id)).toBe('small');
-  });
+  ])(
+    'says in its status why its task is still waiting for a worker: $says',
+    async ({ queue, status, says }, { expect }) => {
+      const id = await sendSmall(call('gate', 'open', { queue }));
+      await expect.poll(async () => (await runOf(id)).status, { interval: 500 }).toMatchObject(status);
+      expect((await runOf(id)).status?.conditions?.[0]?.message).toContain(`waiting for a worker: ${says}`);
+      expect((await arpeggio('why', id)).stdout).toContain(`gate waits: ${says}`);
+      expect(await site.kindOf(id)).toBe('small');
+    },
+  );
 
-  test("names the pod that holds its task when that pod's worker has stopped reporting", async ({ expect }) => {
+  test('shows in its status which pod has taken its task when the worker in that pod has stopped sending heartbeats', async ({
+    expect,
+  }) => {
     const path = '/api/v1/namespaces/shown/pods';
     const podOf = async () =>
       ((await lab.cluster.api.expect('GET', path)) as { items: Workflow[] }).items.find(({ metadata }) =>
@@ -174,7 +177,7 @@ describe.concurrent('a canvas whose workers send each next step themselves', () 
     expect((await arpeggio('why', id)).stdout).toContain(`is held by the worker in pod ${name}`);
   });
 
-  test('names the stopped sidecar container that has cut off its terminating worker pod from Redis', async ({
+  test('reports which sidecar container has stopped when that leaves the terminating pod of its task without a connection to Redis', async ({
     expect,
   }) => {
     const { api } = lab.cluster;

@@ -160,14 +160,14 @@ describe.each([
     Object.entries(exchanges).map(([exchange, count]) => ({ ...pool, exchange, count })),
   );
   test.each(rows)(
-    'a worker pool $pool runs the tasks sent to a $exchange exchange, as a plain Celery worker does',
+    'tasks sent to an exchange run as often as on a plain Celery worker (worker pool: $pool, exchange type: $exchange)',
     (row) => {
       const expected = { [row.exchange]: row.count };
       expect([runs.get('native'), runs.get(row.side)]).toMatchObject([expected, expected]);
     },
   );
 
-  test('a worker pool that has reported its exchange bindings before gets them declared without starting a pod', () => {
+  test('the exchange bindings of a worker pool at zero pods are declared without starting a pod, if an earlier pod has reported them', () => {
     expect(whenBound.get('asleep')).toBe(0);
   });
 });

@@ -71,7 +71,7 @@ test('the test tooling reports a missing micromamba, and names the packages that
   );
 });
 
-test('a package installer of the test tooling exits when the process that holds the installation lock is killed', async () => {
+test('a package installation started by the test tooling stops when its parent process, which holds the installation lock, is killed', async () => {
   const pidFile = join(folder, 'pid');
   const script = `#!/bin/sh\necho $$ > '${pidFile}'\nkill -9 $PPID\nexec sleep 120\n`;
   writeFileSync(join(folder, 'micromamba'), script, { mode: 0o755 });

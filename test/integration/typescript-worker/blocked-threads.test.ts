@@ -74,7 +74,7 @@ describe('in the TypeScript worker, a call into native code that outlasts its ti
   const timedOut = { status: 'FAILURE', result: { exc_type: 'TimeLimitExceeded' } };
   const query = () => run('query', [], { timelimit: [5, null] });
 
-  test('is named in the log, and does not keep the worker from exiting', async () => {
+  test('is logged with the name of its task, and does not keep the worker from exiting', async () => {
     const worker = await work();
     expect(await query()).toMatchObject(timedOut);
     await expect.poll(worker.output, patiently).toMatch(/"task":"query".*a task thread cannot be terminated/);

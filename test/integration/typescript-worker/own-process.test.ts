@@ -162,7 +162,7 @@ describe.concurrent("the TypeScript worker's `ownProcess` option", () => {
       { careless: 'leaves_own', next: 'waits' },
       { careless: 'leaves_in_thread', next: 'waits_in_thread' },
     ])(
-      'lets the next task succeed when code left by a finished task calls `process.exit`: $careless',
+      'lets the next task succeed when background code of an earlier task calls `process.exit` (earlier task: $careless)',
       async ({ careless, next }) => {
         const [exit, done, end] = [newGate(), newGate(), newGate()];
         const id = await send(careless, ['exit', exit.path, done.path]);

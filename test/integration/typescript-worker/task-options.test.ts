@@ -170,33 +170,39 @@ function runsOf(id: string): readonly Run[] {
   return lines.map((line) => JSON.parse(line) as Run);
 }
 
-describe.each(workers)('a task sent by a %s worker gets the same priority as in Celery', (worker) => {
-  test.each(followers)('%s', async (says, _options, priority) => {
-    await harness.meta(`${worker}: ${says}`);
-    expect(runsOf(`${worker}: ${says}`)[0]).toMatchObject({ priority });
-  });
+describe.each(workers)('on a %s worker', (worker) => {
+  test.each(followers)(
+    'a task that follows another task is sent with the priority that Celery would give it: %s',
+    async (says, _options, priority) => {
+      await harness.meta(`${worker}: ${says}`);
+      expect(runsOf(`${worker}: ${says}`)[0]).toMatchObject({ priority });
+    },
+  );
 });
 
-describe.each(workers)("a %s worker applies Celery's task options as Celery defines them", (worker) => {
+describe.each(workers)('on a %s worker', (worker) => {
   const own = rows.map((row, at) => ({ ...row, at })).filter(({ only = worker }) => only === worker);
-  test.each(own)('$says', async ({ at, end, gaps = [] }) => {
-    const id = ids[worker]![at]!;
-    if (end === undefined) {
-      await harness.until(() => Promise.resolve(runsOf(id).length > 0 || undefined), 'the run');
-      await harness.untilNothingHeld();
-      expect(await harness.resultKeys.get(`celery-task-meta-${id}`)).toBeNull();
-    } else {
-      const { status, result } = await harness.meta(id);
-      expect([status, ...errorOf(result)]).toEqual(end);
-    }
-    const times = runsOf(id).map((run) => run.at);
-    const waits = times.slice(1).map((time, index) => time - times[index]!);
-    expect(waits).toHaveLength(gaps.length);
-    for (const [index, wait] of waits.entries()) {
-      expect(wait).toBeGreaterThanOrEqual(gaps[index]! - 0.01);
-      expect(wait).toBeLessThan(gaps[index]! + LATE_SECONDS);
-    }
-  });
+  test.each(own)(
+    'a task with Celery task options ends in the expected state after the expected number of attempts: $says',
+    async ({ at, end, gaps = [] }) => {
+      const id = ids[worker]![at]!;
+      if (end === undefined) {
+        await harness.until(() => Promise.resolve(runsOf(id).length > 0 || undefined), 'the run');
+        await harness.untilNothingHeld();
+        expect(await harness.resultKeys.get(`celery-task-meta-${id}`)).toBeNull();
+      } else {
+        const { status, result } = await harness.meta(id);
+        expect([status, ...errorOf(result)]).toEqual(end);
+      }
+      const times = runsOf(id).map((run) => run.at);
+      const waits = times.slice(1).map((time, index) => time - times[index]!);
+      expect(waits).toHaveLength(gaps.length);
+      for (const [index, wait] of waits.entries()) {
+        expect(wait).toBeGreaterThanOrEqual(gaps[index]! - 0.01);
+        expect(wait).toBeLessThan(gaps[index]! + LATE_SECONDS);
+      }
+    },
+  );
 });
 
 test.each(workers)(

@@ -121,7 +121,7 @@ test('a burst of calls of a task that has not run before does not start a worker
   expect(new Set(outcomes.map((outcome) => JSON.stringify(outcome))).size).toBe(1);
 }, 60_000);
 
-test('a second worker thread is started under steady load, even if each task waits only briefly for the first', async () => {
+test('a second worker thread is started under steady load, even if each task waits only briefly for the first thread', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const tasksPath = join(folder, 'tasks.mjs');
@@ -250,11 +250,15 @@ describe('short task calls that reach the TypeScript worker together', () => {
   test.each([
     { how: 'exit', kind: 'Lost' },
     { how: 'abandon', kind: 'Failed' },
-  ])('succeed before and after a call that ends their thread ($how)', { timeout: 60_000 }, async ({ how, kind }) => {
-    const outcomes = await Promise.all([step(['', 'a']), step([how, 'b']), step(['', 'c'])]);
-    expect(outcomes.map((outcome) => outcome.kind)).toEqual(['Succeeded', kind, 'Succeeded']);
-    expect(await calls()).toEqual(['a', 'b', 'c']);
-  });
+  ])(
+    'still succeed when another of these calls ends the thread that they share ($how)',
+    { timeout: 60_000 },
+    async ({ how, kind }) => {
+      const outcomes = await Promise.all([step(['', 'a']), step([how, 'b']), step(['', 'c'])]);
+      expect(outcomes.map((outcome) => outcome.kind)).toEqual(['Succeeded', kind, 'Succeeded']);
+      expect(await calls()).toEqual(['a', 'b', 'c']);
+    },
+  );
 
   test('never start if they are revoked while they wait behind a call that blocks their thread', async () => {
     const ends = async () => {
@@ -273,7 +277,7 @@ describe('short task calls that reach the TypeScript worker together', () => {
     await expect.poll(ends, { timeout: 50_000 }).toEqual([['Lost', 'Revoked'], ['c']]);
   }, 60_000);
 
-  test('succeed after an earlier call is killed', async () => {
+  test('still succeed when one of these calls blocks their shared thread and is terminated', async () => {
     const outcomes = await Promise.all([step(), step(['block'], { onKill: (cut) => cut() }), step(['', 'c'])]);
     expect(outcomes.map(({ kind }) => kind)).toEqual(['Succeeded', 'Lost', 'Succeeded']);
     expect(await calls()).toEqual(['c']);

@@ -51,7 +51,7 @@ describe("Celery's built-in maps on the TypeScript worker", () => {
     expect(await map(task, items, unpack)).toMatchObject(failed);
   });
 
-  test("each call within a map sees the map's task id and its own task name in its request", async () => {
+  test("a task called for an item of a map sees the map's task id but its own task name in its request", async () => {
     const { result, task_id: id } = await map('who', '["a", "b"]');
     expect(result).toEqual([
       [id, 'who', 'a'],

@@ -109,20 +109,23 @@ describe('revoked tasks in the TypeScript worker', () => {
     },
     { task: 'stubborn', how: 'is ended after five seconds, with its thread', earliestMs: 4_900, isEnded: true },
     { task: 'deaf', how: 'in the main thread is waited for until its code ends', earliestMs: 6_900, isEnded: false },
-  ])('that are running end as REVOKED: the task $task $how', async ({ task, earliestMs, isEnded }) => {
-    await harness.addWorker({ concurrency: 1 });
-    const { result: thread } = await harness.meta(await harness.send('thread', []));
-    const id = await harness.send(task, []);
-    await harness.meta(id, /BUSY/);
-    const startedMs = performance.now();
-    await harness.broker.revoke(new Set([id]));
-    expect(await harness.meta(id)).toMatchObject(revoked('terminated'));
-    expect(performance.now() - startedMs).toBeGreaterThan(earliestMs);
-    // The slot is free again.
-    const { result: next } = await harness.meta(await harness.send('thread', []));
-    expect(next !== thread).toBe(isEnded);
-    await harness.untilNothingHeld();
-  });
+  ])(
+    'end as REVOKED if they were running, and free the worker for the next task (the task $task $how)',
+    async ({ task, earliestMs, isEnded }) => {
+      await harness.addWorker({ concurrency: 1 });
+      const { result: thread } = await harness.meta(await harness.send('thread', []));
+      const id = await harness.send(task, []);
+      await harness.meta(id, /BUSY/);
+      const startedMs = performance.now();
+      await harness.broker.revoke(new Set([id]));
+      expect(await harness.meta(id)).toMatchObject(revoked('terminated'));
+      expect(performance.now() - startedMs).toBeGreaterThan(earliestMs);
+      // The slot is free again.
+      const { result: next } = await harness.meta(await harness.send('thread', []));
+      expect(next !== thread).toBe(isEnded);
+      await harness.untilNothingHeld();
+    },
+  );
 
   test('are terminated even while the worker shuts down', async () => {
     const worker = await harness.addWorker({ concurrency: 1 });
@@ -276,23 +279,26 @@ describe("Celery's remote control command `hello`", () => {
   test.each([
     { by: 'times, as of Celery up to 5.6', revokedIds: '{"greeted-1": 1.0}', id: 'greeted-1' },
     { by: 'a list', revokedIds: '["greeted-2"]', id: 'greeted-2' },
-  ])('tells the TypeScript worker which tasks are revoked, with the ids given as $by', async ({ revokedIds, id }) => {
-    await harness.addWorker();
-    await harness.untilWorkersReply(1);
-    await python(`print(app.control.inspect(timeout=40, limit=1).hello("celery@else", ${revokedIds}))`);
-    await harness.send('add', [1, 1], { id });
-    expect(await harness.meta(id)).toMatchObject(revoked('revoked'));
-  });
+  ])(
+    'makes the TypeScript worker skip the revoked tasks that the command lists (format of the ids: $by)',
+    async ({ revokedIds, id }) => {
+      await harness.addWorker();
+      await harness.untilWorkersReply(1);
+      await python(`print(app.control.inspect(timeout=40, limit=1).hello("celery@else", ${revokedIds}))`);
+      await harness.send('add', [1, 1], { id });
+      expect(await harness.meta(id)).toMatchObject(revoked('revoked'));
+    },
+  );
 });
 
-describe('a task that Arpeggio revokes ends in an unmodified Celery worker', () => {
+describe('when Arpeggio revokes tasks', () => {
   test.each([
     { release: '5.7.0', prefix: '' },
     { release: '5.7.0', prefix: 'team:' },
     { release: '5.6.3', prefix: '' },
     { release: '5.2.7', prefix: '' },
   ] as const)(
-    'of release $release, with the key prefix "$prefix"',
+    'an unmodified Celery $release worker terminates the running task and skips the waiting one (Redis key prefix "$prefix")',
     async ({ release, prefix }) => {
       const connection = forRelease(release, { ...harness.connection, keyPrefix: prefix });
       const broker = new RedisBroker(brokerOf(connection));

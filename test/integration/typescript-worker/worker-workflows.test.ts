@@ -124,7 +124,7 @@ describe('on TypeScript workers, a Workflow', () => {
       spec: { task: 'graceful', timeLimit: '30s', softTimeLimit: '1s' },
       status: { state: 'Succeeded', result: 'SoftTimeLimitExceeded' },
     },
-  ])('ends with the expected state and result in the case $name', async ({ name, spec, status }) => {
+  ])('ends with the expected state and result for each kind of canvas: $name', async ({ name, spec, status }) => {
     expect(await space.run(name, spec)).toMatchObject(status);
   });
 
@@ -154,7 +154,7 @@ test.each([
   { page: 'README.md', workflow: 'train', pool: 'training', queues: 'training' },
   { page: 'docs/start/gpu-pipeline.md', workflow: 'ml-pipeline', pool: 'gpu', queues: 'cpu,gpu' },
 ])(
-  'the example manifests in $page request a GPU, and their Workflow trains the model',
+  'the example manifests in the documentation page $page create a Deployment that requests a GPU, and a Workflow that succeeds',
   async ({ page, workflow, pool, queues }) => {
     // The nodes only simulate pods, so a process runs the tasks.
     const tasks = join(REPOSITORY, 'examples/ml-pipeline/tasks.ts');

@@ -177,7 +177,7 @@ describe('a TypeScript worker', () => {
     await until(isNothingHeld, 'the end of the task');
   });
 
-  test('stops a task whose unacknowledged message was taken away from the worker, and stores no failure for the task', async () => {
+  test('stops a running task, without storing a failure, when Redis no longer lists its message as unacknowledged', async () => {
     await work({ concurrency: 1 });
     const id = await send('until_stopped', []);
     await untilBegun(id);
@@ -218,7 +218,7 @@ describe('a TypeScript worker', () => {
     await until(isNothingHeld, 'the acknowledgement');
   });
 
-  test('that is killed and never restarts has its task requeued as soon as its pod is declared gone', async () => {
+  test('that is killed and never restarts has its task requeued as soon as the broker is told that its pod no longer exists', async () => {
     const first = await work({ podUid: 'retired', concurrency: 1 });
     const gate = newGate();
     const id = await send('waits', [gate.path]);
@@ -271,7 +271,7 @@ describe('a TypeScript worker', () => {
     expect(await metaOf(id, /SUCCESS/)).toMatchObject({ result: 2 });
   });
 
-  test('fails a task with `retry.escalateTo` after one worker crash, and does not dead-letter its message', async () => {
+  test('fails a task after a single crash instead of dead-lettering it, if the task is to be retried on another queue (`retry.escalateTo`)', async () => {
     await work();
     const headers = Object.entries({ deliveries: '[0, 1]', deaths: '[0, 1]', most_deaths: '1' });
     const own = headers.map(([name, value]) => [`arpeggio_${name}`, value as JsonText] as const);
@@ -282,7 +282,7 @@ describe('a TypeScript worker', () => {
     expect(await queues.llen('arp:dead:celery')).toBe(letters);
   });
 
-  test('sets an unreadable message aside, and continues', async () => {
+  test('skips messages that it cannot decode, stores a DecodeError if they have a task id, and runs the next task', async () => {
     await work();
     await queues.lpush('celery', 'no json', '{"headers": {"id": "odd"}, "content-type": "application/json"}');
     const id = await send('add', [2, 2]);

@@ -81,7 +81,7 @@ const listed = [...findRollbacks()[0]!.erased].flatMap(([kind, fields = []]) =>
 const fieldsIn = (objects: readonly { kind: string; spec: object }[]) =>
   objects.flatMap(({ kind, spec }) => pathsIn(spec).map((path) => `${kind} ${path}`));
 
-test("the manual's rollback page has steps for the last release, and the rollback test uses every field that the page says is erased", () => {
+test('the manual has rollback steps for the last release, and the rollback test covers every field that the manual says a rollback erases', () => {
   expect(page).toContain(`**To ${version}`);
   expect(listed.filter((field) => !fieldsIn(manifests).includes(field))).toEqual([]);
 });

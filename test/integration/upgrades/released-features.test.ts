@@ -114,8 +114,8 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
     });
   });
 
-  describe('the pauses, rate limits and concurrency limits of queues', () => {
-    test('keep holding tasks back until they are lifted', async () => {
+  describe('queues that were paused, rate-limited or concurrency-limited before the upgrade', () => {
+    test('keep holding tasks back until the pause or limit is removed', async () => {
       await expect.poll(() => [...lab.calls('narrow-1'), ...lab.calls('narrow-2')], patiently).not.toEqual([]);
       // The free worker looks at all its queues for each of these tasks.
       await lab.space.run('passing', { chain: [1, 2, 3].map((each) => ({ task: 'add', args: [each] })) });
@@ -132,7 +132,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
 
   describe('large arguments and results stored outside Redis', () => {
     test.each(['bucket', 'volume'] as const)(
-      'in the %s reach their tasks, and are deleted with their Workflow',
+      'still reach their tasks from the %s, and are deleted with their Workflow',
       async (place) => {
         expect(await resultOf(place)).toEqual([[[1_100], 1_200]]);
         const stored = async (): Promise<readonly string[]> => Object.keys((await readValues(lab))[place]);
@@ -219,7 +219,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
       await expect.poll(() => timesBegun('limited'), patiently).toBe(3);
     });
 
-    test('reports its unacknowledged tasks to the new operator', async () => {
+    test("has its unacknowledged task counted in the TaskQueue's status by the new operator", async () => {
       const status = async (): Promise<unknown> =>
         ((await lab.cluster.api.expect('GET', objectPath('TaskQueue', namespace, queue))) as { status: unknown })
           .status;

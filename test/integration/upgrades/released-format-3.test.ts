@@ -119,7 +119,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     expect(lasting(kind, shownAtFirst[kind])).toMatchObject(lasting(kind, loaded.shown[kind]));
   });
 
-  test('the new operator joins the old operators in the Lease, and takes their namespaces only when they stay silent', async () => {
+  test('the new operator registers beside the old operators in their shared Lease, and takes over their namespaces only when they stop responding', async () => {
     const sharesIn = ({ metadata }: LeaseObject): string => metadata.annotations?.['arpeggio.dev/shares'] ?? '';
     const recorded = loaded.objectOf('Lease', operatorName);
     expect(sharesIn(firstLease).replace(/^test-operator_\w+:\n/m, '')).toBe(sharesIn(recorded));
@@ -154,7 +154,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
   });
 
   // A new leader takes no such task for lost in its first ten minutes, so this reads what it would go by.
-  test('a task that a Celery worker sent with `self.replace()` is still tracked, so that its loss would be noticed', async () => {
+  test('Redis still records which queue holds a task that was sent with `self.replace()`, so that its loss can be detected', async () => {
     const id = (await lab.space.workflowStatus('vanishing')).steps?.[0]?.taskId ?? '';
     const [field = '', place = ''] = (await callRedis(lab.redis.url, 'HGETALL', openPartsKey + id)) as string[];
     expect(decodeOpenParts(new Map([[field, place]]))).toEqual([{ id, queue: 'nobody', isEndKnown: true }]);
@@ -188,7 +188,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
       await expect.poll(runOf('asked'), patiently).toMatchObject({ status: { state: 'Cancelled' } });
     });
 
-    test('that failed and was given a Workflow object can be retried through that Workflow', async () => {
+    test("that had failed, and for which a Workflow object was then created, can be retried with that Workflow's `retryFailed`", async () => {
       await lab.patch(`canvas-${runIds.mended}`, { retryFailed: 1 });
       const { runUid } = loaded.objectOf('Workflow', `canvas-${runIds.mended}`).status!;
       expect(await lab.untilState(`canvas-${runIds.mended}`, 'Succeeded')).toMatchObject({
@@ -206,18 +206,18 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     expect(lab.calls('given')).toEqual(['given-1']);
   });
 
-  describe('the store in which messages wait for their eta', () => {
+  describe('a message that was waiting for its eta before the upgrade', () => {
     test.each([
       { id: 'delayed-soon', connection: 'arpeggio' },
       { id: 'amqp-soon', connection: 'rabbit' },
-    ] as const)('lets the task $id run when it is due, and no earlier', async ({ id, connection }) => {
+    ] as const)('runs when it is due, and no earlier (task $id)', async ({ id, connection }) => {
       const result = resultOf(id, lab.connections[connection].results);
       await expect.poll(result, patiently).toMatchObject({ status: 'SUCCESS' });
       const { eta } = loaded.shown['queuedtasks']!.find(({ taskId }) => taskId === id)!;
       expect(Date.parse(String((await result())?.['date_done']))).toBeGreaterThanOrEqual(Date.parse(String(eta)));
     });
 
-    test('puts a message back into its broker queue if the TaskQueue was deleted while no operator ran', async () => {
+    test('is put back into its broker queue if its TaskQueue was deleted while no operator ran', async () => {
       const messages = () => callRedis(lab.connections.redis.broker, 'LRANGE', 'orphan', '0', '-1');
       await expect.poll(messages, patiently).toEqual([expect.stringContaining('orphan-far')]);
     });
@@ -274,13 +274,13 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
         .map(({ state }) => String(state))
         .toSorted();
 
-    test('that were running when their pod was deleted are marked Lost, and those not yet counted are counted once', async () => {
+    test('are listed as Lost if their pod was deleted while they ran, and an attempt that had just finished is listed once', async () => {
       const { taskId } = loaded.shown['taskattempts']!.find(({ state }) => state === 'Running')!;
       await expect.poll(statesOf(String(taskId)), patiently).toEqual(['Lost', 'Succeeded']);
       expect(await statesOf('unfolded')()).toEqual(['Succeeded']);
     });
 
-    test('are added to the counts that their task had before', async () => {
+    test("that succeed after the upgrade are added to the task's success count from before the upgrade", async () => {
       const count = (summaries: readonly Shown[] = []) =>
         Number(summaries.find(({ task }) => task === 'slow')?.['succeeded']);
       await lab.space.run('one-more', { task: 'slow', args: [1], queue: 'gpu' });
@@ -290,14 +290,14 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     });
   });
 
-  test('the final cost of a finished run stays the same, and the cost of a running one includes its usage before the upgrade', async () => {
+  test('the reported GPU cost of a finished run stays the same, and that of an unfinished run includes its usage before the upgrade', async () => {
     const { cost } = await lab.untilStatus('spending', (status) => status.cost?.settled === true, patiently.timeout);
     expect(cost?.steps?.map(({ task }) => task)).toEqual(['slow', 'gate']);
     expect(cost?.steps?.[0]?.gpuSeconds?.running).toBeCloseTo(1.2, 0);
     expect(await lab.space.workflowStatus('settled')).toEqual(loaded.objectOf('Workflow', 'settled').status);
   });
 
-  test("a worker pool's new cost is added to its cost from before", async () => {
+  test("a worker pool's reported GPU seconds continue from their total before the upgrade", async () => {
     const usedByRuns = (costs: readonly Shown[] = []): number =>
       (costs.find(({ pool }) => pool === 'gpu')?.['gpuSeconds'] as { runs: number } | undefined)?.runs ?? NaN;
     const now = async () => usedByRuns(await listedByDataApi(lab, 'poolcosts'));

@@ -267,7 +267,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
         (['typescript', 'celery'] as const).map((runtime) => ({ connection, runtime })),
       ),
     )(
-      'a $runtime worker on $connection obeys the `perKey` limits and `unique` deduplication that the new operator sets',
+      'a $runtime worker on $connection obeys the per-key limits (`perKey`) and the deduplication (`unique`) that the new operator sets for a queue',
       async ({ connection, runtime }) => {
         const named = (name: string): string => `${connection}-${runtime}-${name}`;
         await createQueues(lab, connection, { [named('queue')]: rules });
@@ -309,7 +309,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
       });
     });
 
-    test("the kubectl plugin runs a task, and shows a queue's `perKey` keys and stored task logs", async () => {
+    test('the kubectl plugin runs a task, lists the keys of a queue with per-key limits, and shows stored task logs', async () => {
       const plugin = (...args: string[]) =>
         runPlugin(programs.commit, lab.cluster.kubeconfigPath, [...args, '-n', namespace]);
       expect(await plugin('call', 'add', '--args', '[20, 22]')).toBe('42');
@@ -346,12 +346,12 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
   });
 
   describe.each(keyedConnections)(
-    'on %s, calls in queues with `perKey` limits or `unique` deduplication',
+    'on %s, task calls that were waiting in queues with per-key limits (`perKey`) or deduplication (`unique`)',
     (connection) => {
       const named = (name: string): string => `${connection}-${name}`;
       const resultOf = async (name: string): Promise<unknown> => (await successOf(connection, named(name)))['result'];
 
-      test('are shown under one key, whether the key was sent as a typed value such as a UUID or as its text', () => {
+      test('are listed under the same key whether the client sent that key as a UUID object or as a string', () => {
         const uuid = keys.uuidText.replaceAll("'", '');
         const taskOf = (name: string) => shownAtFirst['queuedtasks']?.find(({ taskId }) => taskId === named(name));
         for (const name of ['uuid-2', 'uuid-3', 'uuid-text'])
@@ -379,7 +379,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
         expect(ends).toEqual(ends.toSorted((one, other) => one - other));
       });
 
-      test('that were merged as duplicates get the outcome of the call that runs for them', async () => {
+      test('that were merged as duplicates get the result of the one call that was kept', async () => {
         for (const [merged, survivor] of Object.entries(survivors))
           expect([merged, await resultOf(merged), await resultOf(survivor)]).toEqual([
             merged,
@@ -388,7 +388,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
           ]);
       });
 
-      test('that differ only in a header or in the type of their key get an outcome', async () => {
+      test('that differ only in a header or in the type of their key each get their own result or that of their near-duplicate', async () => {
         for (const [name, other] of Object.entries(ambiguous))
           expect([name, other].map(named)).toContain(await resultOf(name));
       });

@@ -162,7 +162,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
     });
     afterAll(() => operator.stop());
 
-    test('a run keeps its place under a concurrency limit, and the waiting runs follow in their recorded order', async () => {
+    test('a run still counts against its limit on concurrent runs, and the runs that wait for it start in their earlier order', async () => {
       const newcomer = { task: 'add', queue: 'split-now', limit: { name: 'release', key: 'acme', overlap: 'Skip' } };
       expect(await lab.space.run('newcomer', newcomer)).toMatchObject({ state: 'Skipped' });
       expect(await clients.plugin('limits')).toMatch(/^release +acme +1\/1 +2 +holder +next, last$/m);
@@ -221,7 +221,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
       const named = (name: string): string => `${connection}-${name}`;
       const shownRun = (canvas: string) => () => shownObject(lab, `canvasruns/${runOf(connection, canvas)}`);
 
-      test('canvases whose workers send each next step themselves get the tasks of dead workers requeued', async () => {
+      test("a canvas that runs without the operator's help still completes if the worker that held its task has died", async () => {
         expect(await resultOf(connection, 'held')).toEqual([named('held')]);
         expect(await resultOf(connection, 'python-held')).toEqual(['held']);
         for (const [canvas, result] of Object.entries(endingInCelery))
@@ -249,7 +249,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
       });
     });
 
-    test('canvases that workers drive themselves succeed without a Workflow object, unless they failed or were cancelled', async () => {
+    test("canvases that workers run without the operator's help are listed as Succeeded in the end, except those that were cancelled", async () => {
       const states = async () =>
         (await listedByDataApi(lab, 'canvasruns'))
           .map(({ status }) => (status as WorkflowStatus).state ?? '')

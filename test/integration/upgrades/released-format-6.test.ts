@@ -40,7 +40,7 @@ describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({
       { pod: 'failing', reason: 'RepeatedFailures', restarts: 0 },
       { pod: 'fatal', reason: 'FatalError', restarts: 1 },
     ] as const)(
-      'a worker pod that was taken out of service for $reason returns to service after a task succeeds',
+      'a worker pod that was barred from taking tasks (reason: $reason) is readmitted after one of its tasks succeeds',
       async ({ pod, ...recorded }) => {
         const fault = join(lab.volume, 'no-fault');
         const worker = await startDevicePod(lab, { startLaunched, startWorker }, { connection, pod, fault });
@@ -75,7 +75,7 @@ describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({
     expect(await lab.client('redis', source)).toBe('[2, 8]');
   });
 
-  test('a run that was retried together with its setup step continues without running that step yet again', async () => {
+  test('a run that was retried from its first step before the upgrade continues without running that step a third time', async () => {
     expect(await lab.untilState('set-up-again', 'Succeeded')).toMatchObject({ result: 'work' });
     expect([lab.calls('setup').length, lab.calls('work').length]).toEqual([0, 1]);
   });

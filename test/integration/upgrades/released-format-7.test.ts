@@ -37,7 +37,7 @@ describe.each(testedRecordings(7))('after an upgrade from Arpeggio $version', ({
     await lab.stop();
   });
 
-  test('a run continues, and the new operator becomes the holder of its fencing token', async () => {
+  test("a run continues, and the new operator replaces the old one as the run's owner in Redis", async () => {
     await lab.serve('arpeggio', 'default', 'new-default');
     expect(await lab.untilState('fenced', 'Succeeded')).toMatchObject({ result: 9 });
     expect(recordedHolders).not.toEqual([]);
@@ -60,7 +60,7 @@ describe.each(testedRecordings(7))('after an upgrade from Arpeggio $version', ({
     await expect.poll(() => statusOf('brief')).toMatchObject({ replicas: 1, unusedPods: { count: 3, of: 3 } });
   });
 
-  test('a message whose eta arrives is queued behind one that was due before the upgrade, and ahead of messages without an eta', async () => {
+  test('a delayed message that becomes due is queued behind one that became due before the upgrade, and ahead of undelayed messages', async () => {
     const waiting = () => callRedis(lab.redis.url, 'LRANGE', 'delayed', '0', '-1') as Promise<string[]>;
     await expect.poll(waiting).toHaveLength(3);
     expect((await waiting()).map(messageId).toReversed()).toEqual(['first', 'second', 'plain']);

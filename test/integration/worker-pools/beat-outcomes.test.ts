@@ -61,9 +61,12 @@ test.each([
   { story: '1 1✗+✓✓ 2 ✓✓ 2✗+✓✓ 3 ✓✓', runs: 2, why: 'are found among many other calls that succeed' },
   { story: '1 1✗ 2 2✓+✓✓ 3 3✗', runs: 1, why: 'do not count as consecutive if a success may have gone unseen' },
   { story: '1 1✗ leader 2 2✗ leader', runs: 2, why: 'count once under each new leader' },
-])("in a pool's status, the consecutive failures of a Celery beat entry $why", async ({ story, runs }) => {
-  expect((await failingAfter(story))?.runs).toBe(runs);
-});
+])(
+  "a pool's status counts how many times in a row the task of a Celery beat entry has failed: failures $why",
+  async ({ story, runs }) => {
+    expect((await failingAfter(story))?.runs).toBe(runs);
+  },
+);
 
 test("a pool's status shows the error message of a failed Celery beat task only if showing task results is enabled", async () => {
   expect(await failingAfter('1 1✗')).toEqual({ runs: 1, taskId: '1', error: "KeyError('shop')" });

@@ -66,7 +66,7 @@ const otherPools = inFullRun(['solo', 'RabbitMQ'], ['threads', 'Redis'], ['geven
 describe.each([...setups, ...otherPools])(
   'a %s worker pod on %s that fails all its tasks while other pods succeed',
   (runtime, broker) => {
-    test('is taken out of service before any item of a Workflow runs out of retries, and restarts its worker once the fault is confirmed', async () => {
+    test('is taken out of service before any task runs out of retries, and restarts its worker if it fails again after returning', async () => {
       const pool = await open(runtime, broker, { replicas: 2, concurrency: 1 });
       const { name, broken } = pool;
       const runMap = async (run: string, range: number) => {
@@ -118,7 +118,7 @@ describe.each([...setups, ...otherPools])(
 );
 
 describe.each(isFullRun ? setups : setups.slice(0, 1))('a %s worker pool on %s', (runtime, broker) => {
-  test('takes a pod out of service whose tasks keep retrying after an exception, but not one whose tasks retry to poll', async () => {
+  test('takes a pod out of service if its tasks keep retrying because of an exception, but not if they retry without an exception', async () => {
     const pool = await open(runtime, broker, { replicas: 2, concurrency: 2 });
     const { broken } = pool;
     await pool.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
@@ -137,7 +137,7 @@ describe.each(isFullRun ? setups : setups.slice(0, 1))('a %s worker pool on %s',
     await expect.poll(() => pool.call('retrying', 10).then(broken.exitCode), patiently).toBe(0);
   });
 
-  test('with one pod restarts the worker after an error listed as fatal, once its running task has ended', async () => {
+  test('that has only one pod restarts the worker after an error listed as fatal, once the running task has ended', async () => {
     const ejection = { fatalErrors: [{ type: 'builtins.RuntimeError', message: 'CUDA error:' }] };
     const pool = await open(runtime, broker, { replicas: 1, concurrency: 2, ejection });
     const [{ broken }, gate] = [pool, join(pool.folder, 'gate')];
@@ -179,7 +179,7 @@ test.each([
 );
 
 test.for(['prefork', 'TypeScript'] as const)(
-  'with `undoFailingRelease`, the only %s pod of a pool pauses after its first failures instead of failing the whole backlog',
+  "with `undoFailingRelease` (automatic rollback), a pool's only %s pod stops taking tasks for a while after its first failures, sparing the backlog",
   async (runtime) => {
     const spec = { replicas: 1, concurrency: 1, undoFailingRelease: true };
     const { broken, call } = await open(runtime, 'Redis', spec);

@@ -71,7 +71,7 @@ async function afterMoreRuns(lab: BeatLab): Promise<void> {
 }
 
 describe("a worker pool's Celery beat on Redis", () => {
-  test('an entry with `expires` reports its queue before its first task is sent', async () => {
+  test('the queue of a beat entry with `expires` is reported even before the entry has sent its first task', async () => {
     const SETTINGS = JSON.stringify({ task_routes: { 'periodic.*': { queue: 'mail' } } });
     const { lab } = await open({ ENTRIES: 'expiring', SETTINGS });
     lab.start();

@@ -76,7 +76,7 @@ describe.concurrent('a new release of a worker pool whose tasks keep failing', {
     await lab.untilRunning('shop:2');
   });
 
-  test('stays rolled back at zero pods and after a change of the connection Secret, until the pod template changes', async (context) => {
+  test('stays rolled back when the pool scales to zero or its connection Secret changes, until the pod template changes', async (context) => {
     const { expect } = context;
     const lab = await openReleasedPool(context, { replicas: 3, undoFailingRelease: true });
     await lab.report('shop:2', 5, missingModule);
@@ -104,7 +104,7 @@ describe.concurrent('a new release of a worker pool whose tasks keep failing', {
     expect((await lab.status())?.releaseHealth).toMatchObject({ image: 'shop:3', previous: { image: 'shop:1' } });
   });
 
-  test('is rolled back in a GPU pool of one pod, and again after `kubectl rollout restart`', async (context) => {
+  test('is rolled back in a GPU pool of one pod, and is rolled back again when `kubectl rollout restart` redeploys it', async (context) => {
     const lab = await openReleasedPool(context, { accelerator: {}, undoFailingRelease: true });
     for (const _ of ['release', 'restart']) {
       await lab.untilRunning('shop:2');

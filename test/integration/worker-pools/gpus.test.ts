@@ -156,7 +156,7 @@ const metrics = async () => (await fetch(`http://127.0.0.1:${String(operator.met
 const required = { accelerator: { check: 'Require' } };
 
 describe.each(['prefork', 'TypeScript'] as const)('a %s worker pool with GPUs', (runtime) => {
-  test("finds a GPU driver that is only in GKE's folder, and shows the GPU utilization of the pool and of a step", async () => {
+  test('finds the GPU driver in the directory where GKE installs it, and reports GPU utilization for the pool and for a Workflow step', async () => {
     const pool = await open(runtime, { layout: 'GKE', state: { gpus: [{ percent: 60, mebibytes: 3_072 }] } });
     await pool.start();
     const searchPath = `/of/the/image:${driver}/lib64`;
@@ -292,7 +292,7 @@ test.each([
   },
 );
 
-test('with `perTask`, each step shows the utilization of its own GPU, and without it, steps that overlap in a pod show none', async () => {
+test('concurrent steps in one pod each show their GPU utilization if each has its own GPU (`perTask`), and show none otherwise', async () => {
   const state = {
     gpus: [
       { percent: 80, mebibytes: 2_048 },

@@ -44,7 +44,7 @@ async function depths(): Promise<{ waiting: unknown; held: unknown }> {
   return { waiting: status?.['waiting'], held: status?.['held'] };
 }
 
-test('tasks that the operator holds back from a queue scale a pool from zero like queued tasks, and stop counting when their run ends', async () => {
+test('a pool scales up from zero for Workflow tasks that the operator has not queued yet, and scales down when that Workflow is deleted', async () => {
   // No node has such a disk: the pods stay away, and with them the slots that would let more be published.
   await namespace.create('WorkerPool', 'scorers', {
     queues: ['work'],

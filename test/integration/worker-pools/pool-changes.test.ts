@@ -149,7 +149,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     await lab.until('Ready');
   });
 
-  test('at a full ResourceQuota restores its old pods again if a restart retries the same broken rollout', async ({
+  test('at a full ResourceQuota restores its old pods a second time if `kubectl rollout restart` repeats a failed rollout', async ({
     expect,
     onTestFinished,
   }) => {
@@ -310,7 +310,7 @@ describe.for(['the chart', '0.7.0'])(
       },
     );
 
-    test.concurrent(`under an admission policy that denies every update of its Deployment ${isOld ? 'names the missing permission' : 'keeps scaling'}`, async ({
+    test.concurrent(`whose Deployment cannot be updated because of an admission policy ${isOld ? 'names the missing permission' : 'keeps scaling'}`, async ({
       expect,
       onTestFinished,
     }) => {
@@ -413,7 +413,7 @@ describe("a WorkerPool's broker connection Secret", { timeout: 600_000 }, () => 
   });
 
   test.for(testedReleases(7))(
-    'keeps the checksum that operator $version computed, so an upgrade does not replace a pod restored after a failed rollout',
+    'has the same checksum as under operator $version, so an upgrade does not replace a pod that was restored after a failed rollout',
     async ({ commit }, { expect, onTestFinished }) => {
       const stateOf = async ({ deployment, uids }: Lab) => {
         const annotations = (await deployment()).metadata!.annotations!;

@@ -103,7 +103,7 @@ describe('the script that starts the workers of a Celery pool', () => {
     expect(await arePodsSmall()).toEqual([true, true]);
   });
 
-  test('is embedded in the pod spec instead if its ConfigMap has the wrong content, even while tasks wait', async () => {
+  test('is embedded in the pod spec if the ConfigMap that should hold it has the wrong content, even while tasks are waiting', async () => {
     await redis.lpush('work', '{}');
     await createPool();
     await expect.poll(arePodsSmall, patiently).toEqual([true]);
@@ -176,7 +176,7 @@ describe('a new pod template of a WorkerPool', () => {
   });
 
   // The last test, because it leaves another operator running.
-  test('is tried out by one pod with `verifyTemplate`, but not while the pool is paused, nor after an upgrade of the operator', async () => {
+  test('is tested by starting one pod if `verifyTemplate` is set, but not while the pool is paused or after an operator upgrade', async () => {
     await namespace.create('WorkerPool', 'cpu', { queues: ['work'], autoscaling, verifyTemplate: true, paused: true });
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Paused' });
     expect([await replicas('cpu'), await statusOf()]).toMatchObject([0, { template: { state: 'Unverified' } }]);

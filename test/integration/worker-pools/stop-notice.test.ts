@@ -135,7 +135,7 @@ test.for<Setup>([
     }),
   ),
 ])(
-  'tasks that a terminating $pool pod on $broker gives up resume in another pod, while it finishes its remaining task (%#)',
+  'a terminating $pool pod on $broker hands the tasks that agree to stop over to another pod, and finishes its other task (%#)',
   async (setup) => {
     const { space, connection, path, startPod, send, untilBegun, resultOf } = await openLab(setup);
     const plain = {
@@ -181,7 +181,7 @@ test.for(
 });
 
 test.for<Setup>([{ pool: 'solo', broker: 'Redis' }, ...inFullRun<Setup[]>({ pool: 'TypeScript', broker: 'RabbitMQ' })])(
-  'a task in an evicted $pool pod can read the termination deadline, and `kubectl arpeggio why` shows it and the killed attempt',
+  'a task in an evicted $pool pod can read when the pod will be killed, and `kubectl arpeggio why` shows that deadline',
   async (setup) => {
     const { space, path, startPod, why } = await openLab(setup);
     const { pod, child, remove } = await startPod('b');

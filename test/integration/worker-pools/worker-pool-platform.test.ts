@@ -44,7 +44,7 @@ async function podOf(pool: string): Promise<{ metadata: { name: string } } | und
   return (list as { items: { metadata: { name: string } }[] }).items[0];
 }
 
-test("a pool's pod gets the labels, sidecars, volumes, resource claims and node placement of the pool's spec, and stays restricted", async () => {
+test("a pool's pod gets the labels, sidecars, volumes, resource claims and node placement from the pool's spec, and keeps its restricted security settings", async () => {
   const spot = { key: 'capacity', operator: 'In', values: ['spot'] };
   const apart = { labelSelector: { matchLabels: { app: 'web' } }, topologyKey: 'kubernetes.io/hostname' };
   const podAntiAffinity = { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 5, podAffinityTerm: apart }] };

@@ -262,7 +262,7 @@ describe('a WorkerPool', () => {
     });
   });
 
-  test("that can run no pod leaves its queue's tasks to another pool, and takes them again when it recovers", async () => {
+  test('that cannot start any pod lets another pool on the same queue scale up instead, until its own pods can start again', async () => {
     const autoscaling = { maxReplicas: 3, scaleDownDelay: '1s' };
     const resources = { requests: { memory: '2Gi' } };
     const quota = `/api/v1/namespaces/${namespace.name}/resourcequotas`;

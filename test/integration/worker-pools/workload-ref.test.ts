@@ -210,7 +210,7 @@ test("only a user who may update a Deployment may name it in a pool's `workloadR
   expect(await create('theirs')).toContain('needs the right to update Deployment theirs');
 });
 
-test("without permission to list Services, as in 0.8.0, the operator still applies a pool's `workloadRef` and omits Services from the status", async () => {
+test("an operator that may not list Services still copies the Deployment in a pool's `workloadRef`, and omits Services from the pool's status", async () => {
   const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
   const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
   onTestFinished(async () => {

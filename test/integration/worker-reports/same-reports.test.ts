@@ -43,7 +43,7 @@ describe.concurrent.each([
   const redis = redisFixture();
 
   test(
-    'sends the operator the same status reports as workers in the other language, in each situation from idle to disconnected',
+    'reports its state to the operator in the format shared by Celery and TypeScript workers, whether it is idle, busy or disconnected',
     { timeout: 300_000 },
     async ({ expect, onTestFinished }) => {
       const [queue, podUid, isRabbit] = [runtime, 'pod-a', broker === 'RabbitMQ'];

@@ -86,13 +86,13 @@ describe('while a worker pool is rolling out a new release', () => {
     expect(lab.calls('now')).toEqual([]);
   });
 
-  test('runs that programs create, runs with `waitForRelease: Never` and runs on other pools do not wait', async () => {
+  test('Workflows that are created through the API instead of kubectl, set `waitForRelease: Never` or use other pools do not wait for the rollout', async () => {
     expect(await lab.space.run('program', task)).not.toHaveProperty('releases');
     await kubectl('apply -f -', run('never', { waitForRelease: 'Never' }), run('other', { queue: 'nobody' }));
     await Promise.all([lab.untilState('never', 'Succeeded'), lab.untilState('other', 'Running')]);
   });
 
-  test('a cancel or a deadline ends a run that waits for the rollout, also if a program created the run and asked it to wait', async () => {
+  test('a run that is waiting for the rollout ends when it is cancelled or its deadline passes', async () => {
     await lab.space.create('Workflow', 'cancelled', { ...task, waitForRelease: 'Preferred' });
     await kubectl('apply -f -', run('late', { deadline: '2s' }));
     await lab.untilState('cancelled', 'WaitingForRelease');
@@ -214,7 +214,7 @@ test("the time that a run waits for a pool's rollout counts towards the run's de
   await lab.untilState('hurried', 'DeadlineExceeded');
 });
 
-describe('a Workflow applied just before the change that it depends on', () => {
+describe('a Workflow applied just before an update of the WorkflowTemplate or WorkerPool that it uses', () => {
   const templateOf = (name: string, value: string): string => {
     lab.open(value);
     return objectOf('WorkflowTemplate', name, { task: 'fickle', args: [value] });
@@ -258,7 +258,7 @@ describe('a Workflow applied just before the change that it depends on', () => {
     await lab.untilState(name, 'Succeeded');
   });
 
-  test("waits for the change during a slow Helm upgrade that follows the manual's recipe", async () => {
+  test('runs the updated template even if a slow Helm upgrade, set up as the manual describes, applies that template seconds later', async () => {
     const page = readFileSync(join(REPOSITORY, 'docs/operate/new-images.md'), 'utf8');
     const chart = mkdtempSync(join(sharedTempFolder(), 'chart-'));
     // Helm sends these after the Workflows, and needs seconds for them.

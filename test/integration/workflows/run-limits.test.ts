@@ -131,7 +131,7 @@ describe('a limit on how many Workflows run at once', () => {
     expect((await read('next-in-turn')).status?.state).toBe('Succeeded');
   });
 
-  test("skips a new run with `overlap: Skip`, and with `Replace` starts a valid new run once the old run's `finally` tasks have ended", async () => {
+  test('skips a new run with `overlap: Skip`, and with `overlap: Replace` cancels the old run and starts the new one afterwards', async () => {
     const [skip, replace] = ['Skip', 'Replace'].map((overlap) => ({ name: 'sync', overlap })) as [object, object];
     const last = { finally: [{ task: 'gate', immutable: true, args: ['old-finally'] }] };
     await lab.space.create('Workflow', 'old', gated('old', replace, last));

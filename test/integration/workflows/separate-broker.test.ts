@@ -51,7 +51,7 @@ const states = [
 ] as const;
 
 test.each(states)(
-  'Workflows can end while their broker (a server other than the result backend) is $what, and none of their tasks runs later',
+  'Workflows can still be ended while their separate broker server is $what, and their unsent tasks are not sent after it recovers',
   async (state) => {
     const name = `apart-${state.what.replaceAll(' ', '-')}`;
     const space = await openTestNamespace(cluster.api, name, results.connection(state.db), {

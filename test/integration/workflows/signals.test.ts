@@ -73,7 +73,7 @@ const outcomeOf = (sending: Promise<{ readonly outcome: string }>): Promise<stri
     (error: unknown) => (error instanceof SignalRefused ? `Refused: ${error.message}` : Promise.reject(error as Error)),
   );
 
-test('a signal sent before its `wait` step is due is kept, only the first signal counts, and invalid signals are refused at once', async () => {
+test('a `wait` step accepts only the first valid signal (external input) sent to it, even if that signal arrives before the step begins', async () => {
   await lab.space.create('Workflow', 'early', { chain: [{ task: 'gate', args: ['early'] }, signOff] });
   expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*kept until its step is due/);
   expect(await signal('early', 'sign-off', 'true')).toMatch(/^0 .*accepted before/);
@@ -87,7 +87,7 @@ test('a signal sent before its `wait` step is due is kept, only the first signal
   expect(await outcomeOf(client.signal('early', 'sign-off', false))).toMatch(/^Refused/);
 });
 
-test('a signal for a run that waits for its concurrency limit is kept through an operator restart', async () => {
+test('a signal sent to a run that still waits for its concurrency limit is not lost when the operator restarts', async () => {
   const spec = { chain: [{ task: 'echo' }, signOff, { wait: 'amount' }], limit: { name: 'one' } };
   await lab.space.create('Workflow', 'holder', { wait: 'model', type: 'string', limit: spec.limit });
   await lab.space.create('Workflow', 'queued', spec);
@@ -185,7 +185,7 @@ test('the kubectl plugin lists and explains a run that waits for a signal, and c
   expect(signals).toMatchObject([{ rejected: true }]);
 });
 
-test('when signals race a timeout or a cancel, a signal takes effect exactly if its sender was told that it was accepted', async () => {
+test('a signal that races with the timeout or cancellation of a `wait` step takes effect only if its sender was told that it was accepted', async () => {
   const races = [0, 1, 2, 3].flatMap((at) => [`timeout-${at}`, `cancel-${at}`]);
   await Promise.all(
     races.map(async (name, at) => {
@@ -249,7 +249,7 @@ test("only users with the RBAC permission and the required group can approve a `
   ]);
 });
 
-test("a signal that a Workflow's step sends is attributed to that Workflow, whatever sender the step names", async () => {
+test('a signal that one Workflow sends to another is recorded as coming from the sending Workflow, even if its arguments name another sender', async () => {
   await lab.space.create('Workflow', 'unguarded', signOff);
   const step = { task: 'arpeggio.signal', queue: 'workflows', args: ['unguarded', 'sign-off', true] };
   await lab.space.create('Workflow', 'sending', { ...step, kwargs: { sender: 'ann' } });

@@ -134,7 +134,7 @@ test.each([
   { from: 'laptop', to: 'laptop', want: rows },
   { from: 'numpy', to: 'old', want: [0, 1, 2].map((at) => [at, at + 0.5]) },
 ] as const)(
-  'arrays that batch tasks return in the pool $from reach the pool $to as one row for each item',
+  'a NumPy-style array that a batch task returns in the pool $from reaches the pool $to split into one row for each batch item',
   async ({ from, to, want }) => {
     const map = task('embed', from, { ...binary, range: 3, batch: 2 });
     const got = await endOf(from, { map }, { group: [task('show', to), task('show', to, stream)] });
@@ -201,10 +201,13 @@ describe.each(['numpy', 'old', 'laptop'] as const)(
       { how: 'replace', want: [all] },
       { how: 'replace by a chain', want: [[all], all] },
       { how: 'replace by a chord', want: [[[0, all]], all] },
-    ])('passes its whole streamed list on when it does a $how', async ({ how, want }) => {
-      const map = task('pad', place, { range: 12 });
-      expect(await endOf(place, { map }, task('pass_on', place, { ...stream, args: [how] }))).toEqual(want);
-    });
+    ])(
+      'passes the whole list from its input iterator on to its next attempt or its replacement task ($how)',
+      async ({ how, want }) => {
+        const map = task('pad', place, { range: 12 });
+        expect(await endOf(place, { map }, task('pass_on', place, { ...stream, args: [how] }))).toEqual(want);
+      },
+    );
 
     test('that returns its input iterator has the whole list as its result', async () => {
       const returning = task('pass_on', place, { ...stream, args: ['return'] });

@@ -128,7 +128,7 @@ describe('a Workflow that names a WorkflowTemplate in `spec.template`', () => {
     await lab.untilState('orphan', 'Cancelled');
   });
 
-  test('keeps its copy of the template despite an edit of the template, an operator restart, a Redis data loss, a retry and a restore', async () => {
+  test("keeps running the template's original version after the template is edited, even across an operator restart, a Redis data loss and a retry", async () => {
     const steps = (version: number) => [
       { task: 'gate', args: ['kept-1'] },
       { task: 'fickle', args: ['kept-2'] },

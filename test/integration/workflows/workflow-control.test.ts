@@ -174,7 +174,7 @@ describe('retrying a Workflow with `retryFailed`', () => {
     expect(['old-1', 'old-2', 'old-3'].map((name) => lab.calls(name).length)).toEqual([1, 2, 1]);
   });
 
-  test('is refused with an event while `cancel` is still set, and the TTL still deletes the Workflow', async () => {
+  test('is refused with a warning event while `cancel` is still set, and does not keep the Workflow from being deleted after its TTL', async () => {
     await lab.space.create('Workflow', 'still', { task: 'add', args: [1], queue: 'nobody' });
     await waiting('nobody', 1);
     // Asked for while it ran, before anybody thought of a cancel.
@@ -191,7 +191,7 @@ describe('retrying a Workflow with `retryFailed`', () => {
     await until('it is deleted', 60_000, async () => !(await lab.isThere('still')));
   });
 
-  test('says what to set when the deadline leaves no time for the retry', async () => {
+  test('after its deadline has passed ends the run again, with a message that advises increasing or removing the deadline', async () => {
     await lab.space.create('Workflow', 'brief', { task: 'add', args: [1], queue: 'nobody', deadline: '1h' });
     await waiting('nobody', 1);
     await lab.patch('brief', { deadline: '1s' });

@@ -41,7 +41,7 @@ async function expectTold(name: string, lost: WorkflowStatus['lost']): Promise<v
 }
 
 describe('when Redis loses all data while the operator runs', () => {
-  test('a chain between two steps keeps its finished steps, and sends its pending task again', async () => {
+  test('a half-finished chain does not repeat its finished steps, and sends the task of its current step again', async () => {
     await lab.space.create('Workflow', 'chain', { chain: [gate('c1'), gate('c2'), gate('c3')] });
     lab.open('c1');
     await lab.untilCalled('c2');
@@ -150,7 +150,7 @@ describe('when Redis loses all data while no operator runs', () => {
   });
 });
 
-test("the operator notices that Redis has evicted the key with a run's task states although no task ends, and the run recovers", async () => {
+test("the operator notices by itself that Redis has evicted a run's task states, and sends the unfinished task again", async () => {
   await lab.space.create('Workflow', 'evicted', { chain: [gate('e1'), gate('e2')] });
   const slots = (await headOf('evicted')).replace(/h$/, 's');
   lab.open('e1');

@@ -223,7 +223,7 @@ describe('the API server, for an existing Workflow,', () => {
       fields: { retryFailed: 2 },
       says: 'retryFailed cannot be changed while cancel is true, because no retry would start; set cancel to false',
     },
-  ])('refuses an invalid update, namely a request $why', async ({ fields, says }) => {
+  ])('refuses an invalid change to `retryFailed` or `cancel`: a request $why', async ({ fields, says }) => {
     expect(await kubectl.refused(ask(fields))).toContain(says);
   });
 

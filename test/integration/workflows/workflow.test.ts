@@ -238,7 +238,7 @@ describe('when a Workflow has a problem', () => {
       state: 'Failed',
       message: /spec\.chain\[0\].*ResultTooLarge.*exceeds the limit of 65536.*payloads\.maxResultBytes/,
     },
-  ])('its condition names the problem: $why', async ({ name, spec, state, message }) => {
+  ])('the message of its status condition explains the problem: $why', async ({ name, spec, state, message }) => {
     const status = await space.run(name, spec);
     expect(status.state).toBe(state);
     expect(status.conditions?.[0]?.message).toMatch(message);

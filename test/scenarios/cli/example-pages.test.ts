@@ -34,5 +34,5 @@ test.each(shown())(
   },
 );
 
-test('the check of example output in the documentation finds several pages to compare', () =>
+test("the test of the documentation's example output finds more than three examples to compare", () =>
   expect(shown().length).toBeGreaterThan(3));

@@ -158,7 +158,7 @@ test.each([
   },
 );
 
-test("`arpeggio init` advises moving a package that tsconfig.json extends into the dependencies of the workspace's root", async () => {
+test("`arpeggio init` advises adding a devDependency to the workspace root's dependencies if tsconfig.json extends a file from it", async () => {
   const files = {
     'package.json': {},
     'pnpm-lock.yaml': 'importers:\n  apps/jobs: {}',
@@ -216,7 +216,7 @@ test.each([
   { last: '.yarn-integrity', says: /was installed by Yarn/ },
   { last: '.yarn-state.yml', says: /was installed by Yarn/ },
 ])(
-  'with several lock files, `arpeggio init` goes by the package manager that installed last and wrote $last',
+  'with several lock files, `arpeggio init` chooses the package manager that most recently wrote to node_modules ($last)',
   async ({ last, says }) => {
     const { root, arpeggio, read } = projectOf({
       ...shop,

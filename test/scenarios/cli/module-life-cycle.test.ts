@@ -30,7 +30,7 @@ async function run(source: string, spec: object, command = ['run', '--concurrenc
 describe.each(['{}', '{ ownProcess: true }', '{ inline: true }'])(
   'under `arpeggio run`, with the task options %s,',
   (options) => {
-    test('all shutdown hooks and process exit handlers run and the command ends, although some of them fail and a timer is still active', async () => {
+    test('the command runs all shutdown hooks and exit handlers and then exits, even if some hooks fail and a timer is still active', async () => {
       const source = `let isUsed = false;
       const later = (text) => new Promise((resolve) => setTimeout(() => resolve(isUsed && note(text)), 150));
       setInterval(() => undefined, 1000);

@@ -90,7 +90,7 @@ test('the cache of compiled task modules follows changes of the source, drops ol
   expect(await result(undefined, '.tmp/kept')).toBe(22);
 });
 
-describe('`arpeggio run` names the file and a remedy when it cannot load a project', () => {
+describe('when a project cannot be loaded', () => {
   const decorated = 'const mark = () => undefined;\n@mark class A {}\nthrow new Error("cannot inject");';
   test.each<{ name: string; files: Files; said: RegExp }>([
     {
@@ -127,7 +127,7 @@ describe('`arpeggio run` names the file and a remedy when it cannot load a proje
         said: /tasks\.mts:1: SyntaxError: .*write `import type` or `export type`/,
       },
     ),
-  ])('because of this problem: $name', async ({ files, said }) => {
+  ])('`arpeggio run` exits with 2 and prints the file at fault and a remedy: $name', async ({ files, said }) => {
     const { code, err } = await project(files).cli(['run']);
     expect(err).toMatch(said);
     expect(code).toBe(2);
