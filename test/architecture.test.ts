@@ -54,14 +54,14 @@ describe('the import rules between the layers of the source code', () => {
     result = cruised.output as ICruiseResult;
   });
 
-  test('are checked for every source file', () => {
+  test('cover every source file, because the import linter reads all of them', () => {
     const seen = new Set(result.modules.map(({ source }) => source));
     expect(sources.length).toBeGreaterThan(10);
     expect(sources.filter((path) => !seen.has(path))).toEqual([]);
     expect(result.summary.totalDependenciesCruised ?? 0).toBeGreaterThan(sources.length / 2);
   });
 
-  test('are checked on imports that all resolve, so that no violation is hidden', () => {
+  test('miss no violation because of an import that the import linter cannot resolve', () => {
     const lost = result.modules
       // The image pipeline has its own dependencies, and its own `tsc` resolves its imports.
       .filter(({ source }) => sources.includes(source) && !source.startsWith('examples/image-pipeline/'))
@@ -99,7 +99,7 @@ describe('the import rules between the layers of the source code', () => {
     ]);
   });
 
-  test('are enforced by a tool that does report a forbidden import', async () => {
+  test('are enforced by an import linter that reports a deliberately forbidden import', async () => {
     const forbidden = [
       { name: 'probe', severity: 'error' as const, from: { path: '^scripts/bundle[.]ts$' }, to: { path: '^scripts/' } },
     ];

@@ -86,7 +86,7 @@ export function testBrokenReleases(lab: EffectsLab): void {
     },
   );
 
-  test('a worker pool scaled to zero detects that its new code cannot be imported, and keeps reporting the failure without any pod', async ({
+  test('a worker pool scaled to zero reports that its new code cannot be imported, even after the pod that tried the code is gone', async ({
     expect,
   }) => {
     const autoscaling = { maxReplicas: 1, scaleDownDelay: '1s' };

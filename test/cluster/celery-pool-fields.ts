@@ -59,7 +59,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
       .toContain('probed');
   });
 
-  test('a Celery pool obeys the pause and the limits of its queue, and replaces a process that uses too much memory', async ({
+  test("a Celery pool runs no task while its queue is paused, obeys the queue's limits afterwards, and replaces a process that uses too much memory", async ({
     expect,
   }) => {
     type Stay = { readonly pid: number; readonly began: number; readonly ended: number };

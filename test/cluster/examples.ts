@@ -29,7 +29,7 @@ export function testExamples(examples: EffectsLab): void {
     expect(verdicts.length).toBeGreaterThan(5);
   });
 
-  test('every successful step of the examples needed only one attempt, and its result is where Celery looks for it', async () => {
+  test("every successful step of the example Workflows needed only one attempt, and has its result in Celery's result backend", async () => {
     const steps = [...seen.workflows].flatMap(([name, { steps: of = [] }]) => of.map((each) => ({ name, ...each })));
     // A map is one row; the ids of its members are not shown.
     const tasks = steps.filter(({ taskId, state }) => taskId !== undefined && state === 'Succeeded');
@@ -41,7 +41,7 @@ export function testExamples(examples: EffectsLab): void {
   test("`kubectl arpeggio doctor` finds no serious problem in the examples' setup", () =>
     expectNoBadFinding(examples.stage.cluster, examples.namespace));
 
-  test('the errback receives the failed task and its error', async () => {
+  test('the errback of the risky-division example receives the failed task and its error', async () => {
     const { failures = [], handlers = [] } = seen.workflows.get('risky-division') ?? {};
     const failed = failures[0]?.taskId;
     const told = await examples.resultOf(handlers.find(({ task }) => task === 'on_fail')?.taskId);

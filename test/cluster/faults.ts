@@ -145,7 +145,9 @@ export function testLostNode(lab: EffectsLab): void {
 }
 
 export function testDeletedNamespace(lab: EffectsLab): void {
-  test('deleting a namespace ends its task within seconds, and a recreated namespace works', async ({ expect }) => {
+  test('deleting a namespace stops the task that is running in it, and Workflows run again once the namespace is recreated', async ({
+    expect,
+  }) => {
     const run = 'namespace-goes';
     const { api } = lab.stage;
     const path = `/api/v1/namespaces/${lab.namespace}`;

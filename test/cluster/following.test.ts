@@ -119,7 +119,7 @@ test("a worker pool copies the root user and hostPath volumes of its `workloadRe
   expect((await describeWorker('shop')).trim()).toBe('1000 /cache False');
 });
 
-test("a worker pool that runs Celery beat reports a second beat in the app's Helm chart until that second beat is stopped", async () => {
+test('a worker pool that runs Celery beat warns while another Deployment also runs beat for the same app', async () => {
   await shell(`kubectl patch -n shop workerpool/shop-worker-pool --type=merge -p '{"spec":{"celery":{"beat":{}}}}'`);
   await expect.poll(conditionOf('BeatSending'), slowly).toBe('SecondBeat');
   expect(await plugin('doctor', '-n', 'shop')).toMatch(/second beat .* Deployment shop-beat\./);

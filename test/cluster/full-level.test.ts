@@ -220,7 +220,7 @@ describe('a test cluster of two real nodes', () => {
     expect(run('get', 'namespace', 'kube-system', '-o', 'jsonpath={.metadata.uid}')).toBe(uid);
   });
 
-  test('keeps running when a stale cluster, which had the same cluster number before a reboot, is taken down', async () => {
+  test('keeps running when the leftovers of an earlier test cluster with the same network addresses are cleaned up', async () => {
     const forgotten = mkdtempSync('/tmp/arpeggio-full-');
     writeState(forgotten, { level: 'full', slot: slotNow().number });
     await stopFullLevel(forgotten);
@@ -262,7 +262,7 @@ describe('a test cluster of two real nodes', () => {
     run('wait', 'node', '--all', '--for=condition=Ready', '--timeout=240s');
   });
 
-  test('leaves nothing behind when it is taken down, except the unreachable route for its addresses', async () => {
+  test('leaves no process, mount or firewall rule behind when it is taken down, only a route that rejects traffic to its addresses', async () => {
     const slot = slotNow();
     apply(pod('stubborn', { containers: [container("process.on('SIGTERM', () => {}); setInterval(() => {}, 1000)")] }));
     await until('it runs', 240_000, () => Promise.resolve(phaseOf('stubborn') === 'Running'));

@@ -162,7 +162,7 @@ describe('a worker pool whose pods get whole GPUs', () => {
     });
   });
 
-  test('reports its pod template as failed if the pods lack the GPU driver', async () => {
+  test('reports in its status that its pod template does not work if the pods lack the GPU driver', async () => {
     await forBoth(async (name, runtime) => {
       await applyPool(name, runtime, 'none', { autoscaling: { maxReplicas: 1 }, verifyTemplate: true });
       const template = { state: 'Failed', failure: { reason: 'GpuUnusable' } };

@@ -28,11 +28,11 @@ test('no address of a crashed test cluster is routed outside the machine, from a
   expect(await onLoneMachine('crash')).toEqual({ fromPod: 'EHOSTUNREACH', fromMachine: 'EHOSTUNREACH' });
 });
 
-test('no address of a stopped test cluster is routed outside the machine, even if it started without an unreachable route', async () => {
+test("traffic to a stopped test cluster's addresses stays on the machine, even if no route blocked those addresses when the cluster started", async () => {
   expect(await onLoneMachine('older')).toEqual({ after: 'EHOSTUNREACH' });
 });
 
-test("a user's network that later takes a test cluster's addresses is reachable, and the next cluster avoids them", async () => {
+test("a user's own network stays reachable if it reuses a stopped test cluster's addresses, and the next test cluster picks other addresses", async () => {
   expect(await onLoneMachine('own')).toEqual({ answer: 'outside', next: 1 });
 });
 

@@ -45,7 +45,7 @@ export function testPoolFields(lab: EffectsLab): void {
     expect(await lab.marksOf('leaks')).toEqual(['1', '2', '3', '1', '2', '1']);
   });
 
-  test("a Workflow's status names the worker pool whose pods cannot start, and a pool with a lower `preference` takes the tasks", async ({
+  test("when a queue's preferred worker pool cannot start pods, the Workflow's status names that pool, and a second pool runs the tasks", async ({
     expect,
   }) => {
     const run = 'stuck';
@@ -92,7 +92,7 @@ export function testGpuPools(lab: EffectsLab): void {
     for (const name of [run, `${run}-more`]) await lab.untilOver(name);
   });
 
-  test('a worker pool on a MIG slice of a GPU measures task durations, keeps its idle pod until the pool is paused, and reports its GPU time', async ({
+  test('a worker pool on a MIG slice of a GPU runs tasks, scales to zero when paused, and reports the GPU time that it used', async ({
     expect,
   }) => {
     const statusOf = () => lab.poolStatus('slice');

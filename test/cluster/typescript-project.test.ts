@@ -84,7 +84,7 @@ export const query = async () => (await client.query('SELECT 1 AS one')).rows[0]
 export const fetchModel = () => (mkdirSync(homedir() + '/.cache/models', { recursive: true }), homedir());
 `;
 
-test('docs/start/typescript.md leads to a result, and no task is lost to a dropped connection or a scale-down', async ({
+test('following docs/start/typescript.md runs a Workflow successfully, and no task is lost to a dropped connection or a scale-down', async ({
   onTestFinished,
 }) => {
   const postgres = await startPostgres();

@@ -93,9 +93,12 @@ export function testWaits(lab: EffectsLab): void {
     });
 
     const mendable = all.filter(({ command }) => command === undefined);
-    test.for(mendable)('get the task to run: $name', async ({ name, isOfClient }, { expect }) => {
-      if (isOfClient) expect(await lab.untilMarks(name, 1)).toEqual(['a']);
-      else await expect.poll(() => lab.statusOf(name), patiently).toMatchObject({ state: 'Succeeded', failed: 0 });
-    });
+    test.for(mendable)(
+      'make the waiting task run when they are applied: $name',
+      async ({ name, isOfClient }, { expect }) => {
+        if (isOfClient) expect(await lab.untilMarks(name, 1)).toEqual(['a']);
+        else await expect.poll(() => lab.statusOf(name), patiently).toMatchObject({ state: 'Succeeded', failed: 0 });
+      },
+    );
   });
 }

@@ -81,7 +81,7 @@ describe('after a task, the TypeScript worker stores the same results and publis
       publishes: [1],
       stores: [0],
     },
-  ])('in the recording $name, message $of', ({ name, of, outcome, publishes, stores }) => {
+  ])('when it handles message $of of the recorded Celery session $name', ({ name, of, outcome, publishes, stores }) => {
     const message = messageOf(name, of);
     const recorded = capture(name);
     let last = 0;

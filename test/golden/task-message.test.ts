@@ -91,7 +91,7 @@ describe('the message that Arpeggio builds for an item of a `map` step', () => {
     { name: 'publish-starmap', index: 0, task: 'demo.add', items: [[1, 2], [3, 4]], unpack: true },
     { name: 'publish-chunks', index: 0, task: 'demo.add', items: [[0, 0], [1, 1]], unpack: true },
     { name: 'publish-chunks', index: 1, task: 'demo.add', items: [[2, 2], [3, 3]], unpack: true },
-  ])("equals Celery's recorded message $name, number $index", ({ name, index, task, items, unpack }) => {
+  ])('equals message $index that Celery sent in the recording $name', ({ name, index, task, items, unpack }) => {
     const { message } = capture(name).messages[index]!;
     const { id, group, group_index: groupIndex } = message.headers;
     const { reply_to: replyTo, delivery_tag: deliveryTag } = message.properties;

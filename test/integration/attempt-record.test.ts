@@ -229,7 +229,9 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       }
     });
 
-    test('a running step does not end when a worker that does not have its task stores REVOKED', async ({ expect }) => {
+    test('a task that a cancel cannot stop still shows as Running, although another worker has stored REVOKED for it', async ({
+      expect,
+    }) => {
       const threads = await startLaunched({ ...options, podUid: 'pod-c', queues: ['own'], pool: 'threads' });
       try {
         const run = await workflows.start({ chain: [{ task: 'wait', args: ['unstoppable'], queue: 'own' }] });

@@ -16,7 +16,7 @@ function text(id: string): string {
   return encodeTaskMessage({ id, task: 'demo.add', argsText, kwargsText, queue: 'deep', deliveryTag: `t-${id}` });
 }
 
-test('a cancelled message that is too deep in its Redis list to remove is flagged for TypeScript workers and revoked for Celery workers', async () => {
+test("if a cancelled task's message is too far back in a Redis list to remove, both TypeScript and Celery workers are told to discard it", async () => {
   const own = client();
   const broker = new RedisBroker({ client: own, prefix: 'team:' });
   const podUid = 'pod';

@@ -79,7 +79,7 @@ export function brokerSuite(
       return { broker, results, heldTags, queue, podUid, ids, consume, worker: await consume(podUid, [queue]) };
     }
 
-    test('delivers the oldest messages first, and no more than requested', async () => {
+    test('the broker delivers the oldest messages first, and no more than a worker requests', async () => {
       const { worker, ids, broker, queue } = await queueOf(5);
       expect((await worker.claim(2)).map(idOf)).toEqual(ids.slice(0, 2));
       await expectWaiting(broker, queue, 3);
@@ -87,21 +87,24 @@ export function brokerSuite(
       expect(await worker.claim(100)).toEqual([]);
     });
 
-    test.runIf(canCompareQueues)('delivers the highest priority first, across all queues', async () => {
-      const { broker, consume } = await open();
-      const [one, two] = [fresh('q'), fresh('q')];
-      const sent = [
-        message(one, 'low', 9),
-        message(two, 'middle', 5),
-        message(one, 'odd', 255),
-        message(two, 'high', 0),
-      ];
-      await broker.publish(sent);
-      const worker = await consume(fresh('pod-'), [one, two]);
-      expect((await worker.claim(10)).map(idOf)).toEqual(['high', 'middle', 'low', 'odd']);
-    });
+    test.runIf(canCompareQueues)(
+      "the broker delivers the message with the highest priority first, across all of a worker's queues",
+      async () => {
+        const { broker, consume } = await open();
+        const [one, two] = [fresh('q'), fresh('q')];
+        const sent = [
+          message(one, 'low', 9),
+          message(two, 'middle', 5),
+          message(one, 'odd', 255),
+          message(two, 'high', 0),
+        ];
+        await broker.publish(sent);
+        const worker = await consume(fresh('pod-'), [one, two]);
+        expect((await worker.claim(10)).map(idOf)).toEqual(['high', 'middle', 'low', 'odd']);
+      },
+    );
 
-    test("delivers from a worker's queues in round-robin order", async () => {
+    test("the broker delivers from a worker's queues in round-robin order", async () => {
       const { broker, consume } = await open();
       const [one, two] = [fresh('q'), fresh('q')];
       await broker.publish([message(one, 'a1'), message(one, 'a2'), message(two, 'b1'), message(two, 'b2')]);
@@ -111,7 +114,7 @@ export function brokerSuite(
       expect(taken).toEqual(['a1', 'b1', 'a2', 'b2']);
     });
 
-    test('lets a worker switch queues, even while it waits, and finish the messages that it holds', async () => {
+    test('a worker can switch queues, even while it waits for messages, and can still finish the messages that it holds', async () => {
       const { broker, queue: one, ids, worker } = await queueOf(2);
       const two = fresh('q');
       const [first] = await worker.claim(1);
@@ -128,7 +131,7 @@ export function brokerSuite(
       expect((await worker.claim(9)).map(idOf)).toEqual(ids.slice(1));
     });
 
-    test('never gives two workers the same message', async () => {
+    test('the broker never gives two workers the same message', async () => {
       const { queue, ids, consume, worker } = await queueOf(50);
       const other = await consume(fresh('pod-'), [queue]);
       const taken: Delivery[] = [];
@@ -142,7 +145,7 @@ export function brokerSuite(
       expect(new Set(taken.map(({ tag }) => tag)).size).toBe(50);
     });
 
-    test('delivers nothing to a worker pod that is cordoned (told to take no more tasks) until it is uncordoned, and keeps serving other pods', async () => {
+    test('the broker delivers nothing to a worker pod that is cordoned (told to take no more tasks) until it is uncordoned, and keeps serving other pods', async () => {
       const { worker, broker, ids, podUid, queue, consume } = await queueOf(3);
       const [held] = await worker.claim(1);
       await broker.cordon([podUid], 60_000);
@@ -160,7 +163,7 @@ export function brokerSuite(
       expect(restarted.isCordoned).toBe(false);
     });
 
-    test('reports which worker holds which message', async () => {
+    test('the broker reports which worker holds which message', async () => {
       const { worker, heldTags, queue, podUid } = await queueOf(1);
       const [taken] = await worker.claim(1);
       expect((await heldTags()).filter((tag) => parseTag(tag)?.podUid === podUid)).toEqual([taken!.tag]);
@@ -168,7 +171,7 @@ export function brokerSuite(
       expect([`${parts.podUid}.${parts.n}`, parts.queue]).toEqual([worker.incarnation, queue]);
     });
 
-    test("removes a finished task's message, stores the task's result and publishes its follow-up messages", async () => {
+    test('when a worker finishes a task, the broker removes its message, stores its result and publishes its follow-up messages', async () => {
       const { worker, broker, results, queue, podUid } = await queueOf(1);
       const [taken] = await worker.claim(1);
       const text = '{"status": "SUCCESS", "result": 1.0}';
@@ -180,7 +183,7 @@ export function brokerSuite(
       expect((await broker.waiting([queue])).get(queue)).toBe(1);
     });
 
-    test('keeps a dead letter out of the queue', async () => {
+    test('a message that a worker turns into a dead letter is acknowledged and does not return to its queue', async () => {
       const { worker, broker, heldTags, queue } = await queueOf(1);
       const [taken] = await worker.claim(1);
       const deadLetters = [{ queue, reason: 'MalformedBody', message: 'body is not base64', text: taken!.text }];
@@ -189,7 +192,7 @@ export function brokerSuite(
       expect(await heldTags()).not.toContain(taken!.tag);
     });
 
-    test('requeues unstarted messages at the front, unchanged and in order', async () => {
+    test('messages that a worker hands back unstarted return to the front of their queue, unchanged and in order', async () => {
       const { worker, ids } = await queueOf(4);
       const taken = await worker.claim(3);
       await worker.requeue(taken);
@@ -198,7 +201,7 @@ export function brokerSuite(
       expect(again.slice(0, 3).map(({ text }) => text)).toEqual(taken.map(({ text }) => text));
     });
 
-    test('gives the messages of a dead worker to the next worker of the same pod, in order', async () => {
+    test('the broker gives the messages of a dead worker to the next worker of the same pod, in order', async () => {
       const { worker, broker, ids, queue, podUid, consume } = await queueOf(3);
       await worker.claim(2);
       const next = await consume(podUid, [queue]);
@@ -209,14 +212,14 @@ export function brokerSuite(
       expect(again[0]!.text).toContain('"body"');
     });
 
-    test('does not take messages away from a worker that is still alive', async () => {
+    test('the broker does not take messages away from a worker that is still alive', async () => {
       const { worker, broker, podUid } = await queueOf(2);
       await worker.claim(2);
       expect(await broker.requeueFromDeadWorkers(podUid)).toBe(0);
       expect(await broker.requeueFromDeadWorkers('nobody')).toBe(0);
     });
 
-    test('requeues all messages of a pod that is reported as gone, and only once if the pod is reported twice', async () => {
+    test('the broker requeues all messages of a pod that is reported as gone, and only once if the pod is reported twice', async () => {
       const { worker, broker, queue, podUid } = await queueOf(2);
       await worker.claim(2);
       expect(await broker.retire(podUid)).toBe(2);
@@ -224,7 +227,7 @@ export function brokerSuite(
       expect((await broker.waiting([queue])).get(queue)).toBe(2);
     });
 
-    test('gives the messages of an unresponsive worker to other workers, and delivers new messages to that worker when it recovers', async () => {
+    test("the broker gives an unresponsive worker's messages to other workers, and delivers new messages to that worker when it recovers", async () => {
       const { worker, broker, heldTags, queue, podUid, consume } = await queueOf(3);
       const [first] = await worker.claim(1);
       expect(await broker.requeueFromUnresponsive(podUid)).toBe(1);
@@ -238,7 +241,7 @@ export function brokerSuite(
       expect(await heldTags()).toContain(next!.tag);
     });
 
-    test("requeues the messages of a pod's earlier worker processes, but not those of the process that was started after them", async () => {
+    test("after a pod's worker restarts, the broker requeues the messages of the old worker process but not those of the new one", async () => {
       const { worker, broker, queue, podUid, consume } = await queueOf(2);
       await worker.claim(1);
       const next = await consume(podUid, [queue]);
@@ -251,7 +254,7 @@ export function brokerSuite(
       expect(Number((await consume(podUid, [queue])).incarnation.slice(podUid.length + 1))).toBe(5);
     });
 
-    test('does not count a worker crash against the messages of a worker that was asked to stop', async () => {
+    test('a message that is requeued from a worker that was asked to stop does not have its count of worker crashes raised', async () => {
       const { worker, broker, queue, podUid, consume } = await queueOf(1);
       await worker.claim(1);
       await broker.retire(podUid, 'Stopped');
@@ -259,7 +262,7 @@ export function brokerSuite(
       expect(lossesIn(again!)).toEqual({ wasInterrupted: true, deaths: 0 });
     });
 
-    test('keeps the priority of a requeued message', async () => {
+    test('a requeued message keeps its priority', async () => {
       const { broker, consume } = await open();
       const [queue, podUid] = [fresh('q'), fresh('pod-')];
       await broker.publish([message(queue, 'urgent', 0), message(queue, 'later', 6)]);
@@ -271,7 +274,7 @@ export function brokerSuite(
     });
 
     test.runIf(canSearch)(
-      'finds a message by its task id only while the message is queued or held by a worker',
+      'the broker finds a message by its task id only while the message is queued or held by a worker',
       async () => {
         const { worker, broker, queue, ids } = await queueOf(3);
         const [held, done] = await worker.claim(2);
@@ -282,7 +285,7 @@ export function brokerSuite(
     );
 
     test.runIf(canSearch)(
-      'removes queued messages by task id, and leaves messages that workers already hold',
+      'the broker removes queued messages by task id, and leaves messages that workers already hold',
       async () => {
         const { worker, broker, queue, ids } = await queueOf(4);
         await worker.claim(1);
@@ -291,7 +294,7 @@ export function brokerSuite(
       },
     );
 
-    test.runIf(canSearch)('finds and removes queued messages of every priority by task id', async () => {
+    test.runIf(canSearch)('the broker finds and removes queued messages of every priority by task id', async () => {
       const { broker, consume } = await open();
       const queue = fresh('q');
       const ids = [0, 3, 5, 6, 9].map((priority) => `${queue}-${priority}`);
@@ -303,7 +306,7 @@ export function brokerSuite(
       expect((await (await consume(fresh('pod-'), [queue])).claim(9)).map(idOf)).toEqual(ids.slice(0, 1));
     });
 
-    test('broadcasts a revoke to every worker', async () => {
+    test('the broker broadcasts a revoke to every worker', async () => {
       const { broker, consume } = await open();
       const heard: string[][] = [];
       const all = Promise.withResolvers<undefined>();
@@ -323,7 +326,7 @@ export function brokerSuite(
       ]);
     });
 
-    test('flags a revoked message as cancelled when it is delivered again after a requeue', async () => {
+    test('the broker flags a revoked message as cancelled when it delivers the message again after a requeue', async () => {
       const { worker, broker, queue, podUid, ids, consume } = await queueOf(2);
       await worker.claim(2);
       await broker.revoke(new Set([ids[0]!]));
@@ -335,7 +338,7 @@ export function brokerSuite(
       ]);
     });
 
-    test('wakes an idle worker when a message arrives', async () => {
+    test('the broker wakes an idle worker when a message arrives', async () => {
       const { worker, broker, queue } = await queueOf(0);
       const waiting = worker.awaitWork(new AbortController().signal);
       await broker.publish([message(queue, 'x')]);
@@ -344,7 +347,7 @@ export function brokerSuite(
       worker.close();
     });
 
-    test('lets an idle worker stop waiting for messages when the worker is asked to stop', async () => {
+    test('an idle worker stops waiting for messages when it is asked to shut down', async () => {
       const { worker } = await queueOf(0);
       const stop = new AbortController();
       const waiting = worker.awaitWork(stop.signal);

@@ -184,7 +184,7 @@ describe("taking messages from Redis and tracking them in kombu's `unacked` keys
     expect(headers).toEqual([0, 1].map(() => expect.objectContaining({ arpeggio_deaths: [0, 0] }) as object));
   });
 
-  test('a worker crash counts against a task whose eta passed before the first heartbeat, although timestamps are rounded to whole seconds', async () => {
+  test('a crash is blamed on a task whose eta passed just after the worker took it, although Redis records that moment in whole seconds', async () => {
     const { own, consumer } = await worker('books10');
     await own.lpush('books10', '{"headers": {"id": "due", "eta": "1970-01-01T00:00:12.5Z"}, "properties": {}}');
     const [taken] = await consumer.claim(1);
@@ -193,7 +193,7 @@ describe("taking messages from Redis and tracking them in kombu's `unacked` keys
     expect(JSON.parse((await own.lpop('books10'))!)).toMatchObject({ headers: { arpeggio_deaths: [0, 1] } });
   });
 
-  test('a worker that leaves messages in the queue wakes the next worker', async () => {
+  test("a worker that takes only some of a queue's messages wakes another idle worker for the rest", async () => {
     const { own, consumer } = await worker('books7');
     await own.lpush('books7', '{"id": "x"}', '{"id": "y"}');
     await consumer.claim(1);
@@ -237,7 +237,7 @@ describe('tasks at the front of a Redis list that must run alone because their l
     expect(idsOf(await first.claim(9))).toEqual(['a']);
   });
 
-  test('are not skipped in rapid succession if their messages are large, because that would block Redis', async () => {
+  test('are skipped by busy workers only at intervals if the messages are large, so that reading past them does not block Redis', async () => {
     const { first, second, third } = await busyWorkers('large', 4_000_000);
     expect(await first.claim(1, 1)).toEqual([]);
     let askedMs = 0;
@@ -341,7 +341,7 @@ describe('finishing a task in Redis (storing its result, sending follow-up messa
     { why: 'a result', key: 'celery-task-meta-odd', server: other },
     { why: 'a dead letter', key: 'arp:dead:left', server: redis },
   ])(
-    'with a separate result server delays only the affected task when the Redis key for $why has the wrong type',
+    'on a separate result server, is delayed only for the affected task when the Redis key for $why has the wrong type',
     async ({ key, server }) => {
       const { own, consumer, store, left, isHeld } = await elsewhere();
       await server.client().hset(key, 'of', 'another type');
@@ -376,7 +376,7 @@ describe('finishing a task in Redis (storing its result, sending follow-up messa
       mend: ['acl', 'setuser', 'default', '+setex'],
     },
   ])(
-    'with a separate result server fails while that server $why, and succeeds when retried afterwards',
+    'on a separate result server, fails while that server $why, and succeeds when retried afterwards',
     async ({ spoil, mend }) => {
       const { own, there, consumer, store, left, isHeld } = await elsewhere();
       // The store's own client leaves a server that refuses it as a replica, and connects again.

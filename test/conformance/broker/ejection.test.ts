@@ -56,7 +56,7 @@ async function startPair() {
 const takesCalls = (verdict: unknown) => verdict !== 'Wait' && verdict !== 'Skip:score';
 const read = () => readBrokerDepths(client, 'p:', { queues: [], podUids: ['a'] });
 
-test('a worker pod pauses after three task failures in a row, and is taken out of service after three more, without being marked for scale-down', async () => {
+test('a worker pod briefly stops taking tasks after three task failures in a row, and is taken out of service after three more', async () => {
   const { broken } = await startPair();
   expect([await broken.fail(), await broken.fail(), await broken.fail()]).toEqual(['Serve', 'Serve', 'Pause']);
   expect((await read()).ejections).toBeUndefined();
@@ -69,7 +69,7 @@ test('a worker pod pauses after three task failures in a row, and is taken out o
   for (const key of await client.keys('p:arp:health:*')) expect(await client.pttl(key)).toBeGreaterThan(0);
 });
 
-test('in a pool with automatic rollback, a new pod pauses after its 5th and 15th task failure, so that the rollback can be decided', async () => {
+test('a new pod briefly stops taking tasks after its 5th and 15th task failure, so that the operator can decide on an automatic rollback', async () => {
   const pod = await startPod('a', 'ml:gpu', true);
   const pausedAfter: number[] = [];
   for (let failures = 1; failures <= 40; failures += 1) {
@@ -82,7 +82,7 @@ test('in a pool with automatic rollback, a new pod pauses after its 5th and 15th
   expect([pausedAfter, (await read()).ejections]).toEqual([[5, 15], undefined]);
 });
 
-test('a failing pod does not pause for a rollback decision if it has completed the task before, or its pool has no automatic rollback', async () => {
+test('a failing pod keeps taking tasks after five failures if it has completed that task before, or if its pool has no automatic rollback', async () => {
   const [working, other] = [await startPod('a', 'ml:gpu', true), await startPod('b', 'ml:cpu')];
   await working.succeed();
   expect([await working.failTimes(5), await other.failTimes(5)]).toEqual(['Serve', 'Serve']);
@@ -192,7 +192,7 @@ test.each([
 });
 
 test.each(['has a free slot', 'completes the task', 'could take many skipped calls'] as const)(
-  "a pod that keeps failing one task skips only that task, and hands the skipped calls back when the pool's other pod %s",
+  "a pod that keeps failing one task sets calls of that task aside, and hands them back when the pool's other pod %s",
   async (how) => {
     const { broken, healthy } = await startPair();
     await healthy.setBusy();
@@ -218,7 +218,7 @@ test('a pod that already skips one failing task takes no tasks at all once it ke
   expect([await failOther(), await failOther(), await failOther()]).toEqual(['Skip:score', 'Skip:score', 'Wait']);
 });
 
-test("after a short pause has ended a pod's task failures, its next pause needs four times as many failures in a row", async () => {
+test('a pod that recovers after briefly taking no tasks must fail four times as many tasks in a row before it stops taking tasks again', async () => {
   const { broken } = await startPair();
   for (const streak of [3, 12, 48]) {
     expect([await broken.failTimes(streak - 1), await broken.fail()]).toEqual(['Serve', 'Pause']);
@@ -245,7 +245,7 @@ test("at most half of a pool's pods are taken out of service for failing tasks",
   expect(verdicts).toEqual(['Wait', 'Wait', 'Serve', 'Serve']);
 });
 
-test('a worker is restarted if it fails a call again after returning to service, and its failed calls all succeed on another pod', async () => {
+test('a worker is restarted if it still fails after a period out of service, while the same calls succeed on another pod', async () => {
   const { broken, healthy } = await startPair();
   await broken.failSix(['1', '2', '3']);
   // So far, a short outage looks the same.

@@ -106,7 +106,7 @@ test("when the idle workers that block on a queue's Redis lists stop, other idle
   expect((await client.smembers(watchersKey)).toSorted().join()).toMatch(/pod-4.*pod-5/);
 });
 
-test("a worker that gets a task leaves blocking on the queue's Redis lists to another idle worker, so that tasks spread over all workers", async () => {
+test("a worker that gets a task stops blocking on the queue's Redis lists, so that the next task goes to another idle worker", async () => {
   const { client, workers, stop, watchersKey } = await lab(2);
   const taker = workers[0]!;
   workers.forEach(stop);

@@ -112,7 +112,7 @@ describe('with very many workers or messages, a single Redis call', () => {
     expect(most.entries).toBeLessThan(5_000);
   });
 
-  test('returns no delivery tags of other pods when a worker reconnects', async () => {
+  test('does not return the delivery tags of all other pods to a worker that reconnects', async () => {
     const [podUid = ''] = await seedBusyFleet(admin, { runtime: 'TypeScript', pods: 500, slots: 4, bodyBytes: 10 });
     const { client, most } = await observedBroker();
     const results = { db: 0, prefix: '', expiresSeconds: 60 };
@@ -182,13 +182,13 @@ describe('counting queued and running tasks over several Redis calls, while mess
     return (load?.waiting ?? Number.NaN) + (load?.inFlight.get('pool') ?? 0);
   }
 
-  test('counts a message that is requeued before the pod that held it is read', async () => {
+  test("does not miss a message that a pod requeues just before that pod's messages are counted", async () => {
     await claim(last);
     const reading = await readWhile(first, () => admin.multi().del(recordOf(last)).lpush(fleetQueue, '{}').exec());
     expect(demandOf(reading)).toBe(1);
   });
 
-  test('counts a message that moves to a pod that was already read, and drops it from a later count', async () => {
+  test('does not miss a message that moves to an already counted pod, and omits the message from a later count once it is gone', async () => {
     await claim(last);
     const reading = await readWhile(first, async () => {
       await claim(first);
@@ -200,7 +200,7 @@ describe('counting queued and running tasks over several Redis calls, while mess
     expect([demandOf(later), ...changedQueues(reading, later)]).toEqual([0, fleetQueue]);
   });
 
-  test('counts a short task that ends before the last call', async () => {
+  test('includes a short task that ends before the counting is complete', async () => {
     await claim(first);
     const reading = await readWhile(last, () => admin.del(recordOf(first)));
     expect(reading.taken).toMatchObject([{ podUid: first, count: 1 }]);

@@ -61,7 +61,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     return { broker, client, keys, queue, bury, ...broker.contentsOf(queue) };
   }
 
-  describe('waiting messages', () => {
+  describe("the messages that wait in a broker's queue", () => {
     test('are counted over all priorities, including those that a worker requeued', async () => {
       const { waiting, client, keys, queue } = await queueOf(['a'], ['b', 9], ['c', 1]);
       await client.rpush(keys.list(queue), amqpMessage(queue, 'returned').text);
@@ -92,7 +92,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     });
 
     test.runIf(traits.canListWaiting)(
-      'can be looked up by a fingerprint of the message, and are removed only once',
+      'can be deleted one at a time by a fingerprint of the message, and a repeated deletion removes nothing',
       async () => {
         const { waiting } = await queueOf(['a', 0], ['b', 9], ['c', 0]);
         const { mark } = (await searchAll(waiting))[2]!.entry;
@@ -104,7 +104,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
   });
 
   describe('dead letters', () => {
-    test('are counted, can be looked up by a fingerprint of the message (oldest first), and are removed only once', async () => {
+    test('can be found by a fingerprint of the message, and a repeated removal of the same dead letter removes nothing', async () => {
       const { dead, bury } = await queueOf();
       for (const id of ['a', 'b', 'c']) await bury(id);
       const mark = await markOf(dead, 1);
@@ -114,7 +114,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       expect([await dead.count(), await dead.find(mark)]).toEqual([2, undefined]);
     });
 
-    test('are resent only once, to a queue that Celery workers also read', async () => {
+    test('return to their queue only once, even if a resend is requested twice', async () => {
       const { broker, queue, waiting, dead, bury } = await queueOf();
       await bury('a');
       const mark = await markOf(dead, 1);
@@ -134,12 +134,12 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     });
   });
 
-  test('reports which features the broker supports, and no failure for a healthy broker', async () => {
+  test("the operator's broker client reports which features the broker supports, and no failure for a healthy broker", async () => {
     const { broker } = await open();
     expect([broker.traits, await broker.findFailure()]).toEqual([traits, undefined]);
   });
 
-  test('has a `prepare` method for creating queues only if the broker needs queues to be declared', async () => {
+  test("the operator's broker client has a `prepare` method for creating queues only if the broker needs queues to be declared", async () => {
     const { broker } = await open();
     const count = async () => (await broker.readDepths({ queues: ['unmade'], podUids: [] })).waiting.get('unmade');
     expect(await count()).toBe(broker.prepare === undefined ? 0 : undefined);
@@ -148,7 +148,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
   });
 
   test.runIf(traits.mayDropWaiting)(
-    'reports that a queue which the operator declared has no setting that drops messages',
+    "the operator's broker client reports no risk of dropped messages for a queue that the operator declared itself",
     async () => {
       const { broker, queue } = await queueOf();
       const read = async () => [...(await broker.readQueueFacts!([queue, 'missing']))];
@@ -156,7 +156,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     },
   );
 
-  test('counts in-flight messages by the exact name of their queue', async () => {
+  test("the operator's broker client counts in-flight messages by the exact name of their queue", async () => {
     const { broker, client, keys } = await open({ [prefixKey]: 'names:' });
     const queues = ['prod:mails', 'v1.2:3', 'größe 1'];
     for (const queue of queues) await client.hset(keys.unacked, `arp:pod.1:${queue}:7`, '[]');
@@ -168,7 +168,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(servedElsewhere).toEqual(new Set(['größe 1']));
   });
 
-  test("stores queue limits and which pods must take no more tasks, and tells whether a worker's heartbeat key exists", async () => {
+  test("the operator's broker client reads back queue limits, the pods that must take no more tasks, and workers' heartbeat keys", async () => {
     const { broker, client, keys, queue } = await queueOf();
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
     await broker.records.setRules(new Map([[queue, { maxInFlight: 2 }]]));
@@ -181,7 +181,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect([await broker.records.hasLease('alive.1'), await broker.records.hasLease('alive.2')]).toEqual([true, false]);
   });
 
-  test("keeps the cause of each worker's death for a while after its pod is gone", async () => {
+  test("the operator's broker client keeps the cause of each worker's death for a while after the worker's pod is gone", async () => {
     const { broker, client, keys } = await open();
     const causes = new DeathCauses(client, keys);
     for (const n of [1, 2, 3]) await causes.began(`dying.${n}`, n * 10_000);
@@ -196,13 +196,13 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(await client.ttl(keys.workerStarts('dying'))).toBeGreaterThan(86_400);
   });
 
-  test('shares stored queue settings only between connections with the same Redis and key prefix', async () => {
+  test('two broker connections share stored queue settings only if they have the same Redis and key prefix', async () => {
     const { rulesLocation } = await open();
     const others = [await open(), await open({}, 'two'), await open({ [prefixKey]: 'b:' })];
     expect(others.map((each) => each.rulesLocation === rulesLocation)).toEqual([true, false, false]);
   });
 
-  test('does not close the shared Redis client when the broker client is closed', async () => {
+  test("closing the operator's broker client does not close the shared Redis client", async () => {
     const { broker, client } = await open();
     await broker.close();
     expect(await client.ping()).toBe('PONG');

@@ -41,7 +41,7 @@ describe("a message in a Celery app's non-default Redis priority lists", () => {
     { how: 'with two', separator: ':', declared: [':', '\x06\x16'] },
     { how: 'with other priority_steps', separator: '\x06\x16', declared: [] },
   ])(
-    'is counted, found, removed and consumed, highest priority first: a queue $how',
+    'can be counted, found, removed and consumed in priority order, in a queue $how',
     async ({ how, separator, declared }) => {
       const own = client();
       const queue = how.replaceAll(' ', '-');
@@ -108,7 +108,7 @@ test.each([
   { pools: [], left: 0 },
   { pools: [{ metadata: {}, spec: { queues: ['gpu'] } }], left: 1 },
 ])(
-  'the operator moves messages out of a Redis priority list that no worker reads, unless a worker pool serves the queue ($left left behind)',
+  'the operator moves messages from a Redis priority list that no worker reads to one that workers read, unless a worker pool serves the queue ($left left)',
   async ({ pools, left }) => {
     const own = client();
     const queueName = `stalled${left}`;

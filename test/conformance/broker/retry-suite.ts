@@ -43,7 +43,7 @@ export function retrySuite(client: () => Redis): void {
     ['REVOKED', 'REVOKED'],
     ['STARTED', 'RETRY'],
   ])(
-    "if a task's state is %s, a failure that its Workflow may retry leaves %s under the task id that the Celery client knows",
+    'after a task in state %s fails and its Workflow may still retry it, the Celery client sees the state %s',
     async (before, after) => {
       const [id, stepId] = [`late-${before}`, `step-${before}`];
       const { results, status, consume } = lab(id);

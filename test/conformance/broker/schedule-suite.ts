@@ -74,7 +74,7 @@ async function openLab(redis: RedisFixture, url: string) {
 export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, url: () => string): void {
   const lab = () => openLab(redis, url());
 
-  test('samples the etas of queued messages without removing any message, even one whose task id already has a result', async () => {
+  test('the store for delayed messages can sample the etas of queued messages without removing any message from the queue', async () => {
     const { queue, broker, send, claim } = await lab();
     expect(await broker.schedule.sampleEtas(queue)).toEqual([]);
     await redis
@@ -87,7 +87,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect([await claim(), await claim()].map(({ text }) => messageId(text))).toEqual(['early', 'work']);
   });
 
-  test('reports the due times of the messages that are due in the next minutes', async () => {
+  test('the store for delayed messages reports the due times of the messages that are due in the next minutes', async () => {
     const { queue, broker, later } = await lab();
     await later('in an hour');
     await later('in ten minutes', 600_000);
@@ -95,7 +95,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(dueAtMs.map((atMs) => Math.ceil((atMs - nowMs - 10) / 300_000))).toEqual([2]);
   });
 
-  test('reports which scheduled messages expire, and how long after their eta', async () => {
+  test('the store for delayed messages reports which of its messages expire, and how long after their eta', async () => {
     const { queue, broker, later, store, claim } = await lab();
     await later('lasting', 300_000);
     const message = textOf(queue, 'expiring').replace('"expires":null', '"expires": "2100-01-01T01:00:10.5+01:00"');
@@ -108,7 +108,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect((await broker.schedule.expiring(queue, 400_000)).dueAtMs).toEqual([]);
   });
 
-  test('takes a message with a future eta from its worker, and returns the message to its queue unchanged only when it is due', async () => {
+  test('a message with a future eta moves from its worker to the store for delayed messages, and returns to its queue unchanged when due', async () => {
     const { queue, schedule, claim, later, counts, releaseUntil } = await lab();
     expect([await later('tomorrow'), await later('soon', 1, 3)]).toEqual(['Stored', 'Stored']);
     expect(await counts()).toEqual({ waiting: 0, taken: 0, scheduled: 2 });
@@ -120,7 +120,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     if (name === 'Redis') expect([text, messagePriority(text)]).toEqual([textOf(queue, 'soon', 3), 3]);
   });
 
-  test('keeps one copy of a message that is stored twice, but keeps both of two messages with the same id and different etas', async () => {
+  test('the store for delayed messages keeps one copy of a message stored twice, but two if the same id has different etas', async () => {
     const { send, claim, store, counts } = await lab();
     await send('same');
     const delivery = await claim();
@@ -132,7 +132,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await counts()).toMatchObject({ scheduled: 2 });
   });
 
-  test('lets its messages be found and removed by task id, and keeps nothing of a removed message', async () => {
+  test('the store for delayed messages finds and removes messages by task id, and keeps nothing of a removed message', async () => {
     const { queue, broker, later, keysLeft } = await lab();
     await later('step');
     const ids = new Set(['step']);
@@ -141,7 +141,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await keysLeft()).toEqual([]);
   });
 
-  test('returns a revoked message to its queue at once, flagged as revoked, and accepts no message that is already revoked', async () => {
+  test('the store for delayed messages returns a revoked message to its queue at once, flagged as revoked, and refuses an already revoked message', async () => {
     const { broker, claim, later, releaseUntil } = await lab();
     await later('ab');
     await later('a');
@@ -152,7 +152,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await later('early')).toBe('Revoked');
   });
 
-  test('returns all messages to their queue when turned off, and accepts messages again when turned on', async () => {
+  test('the store for delayed messages returns all messages to their queue when turned off, and accepts messages again when turned on', async () => {
     const { queue, broker, claim, store, later, counts } = await lab();
     await later('one');
     await broker.schedule.setEnabled(queue, false);
@@ -164,7 +164,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await store(delivery, HOUR)).toBe('Stored');
   });
 
-  test('does not count its messages against the rate limit or maxInFlight of their queue', async () => {
+  test('messages that wait for their eta do not count against the rate limit or `maxInFlight` of their queue', async () => {
     const { queue, broker, later, send, claim } = await lab();
     await broker.records.setRules(new Map([[queue, { isPaused: false, maxInFlight: 1, everyMs: HOUR }]]));
     await later('one');
@@ -173,7 +173,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(messageId((await claim()).text)).toBe('now');
   });
 
-  test('lists its messages by due time, and lets a user delete or purge them', async () => {
+  test('the store for delayed messages lists its messages by due time, and lets a user delete or purge them', async () => {
     const { queue, broker, schedule, later, keysLeft } = await lab();
     for (const [id, hours] of Object.entries({ c: 3, a: 1, b: 2 })) await later(id, hours * HOUR);
     const { waiting } = broker.contentsOf(queue);

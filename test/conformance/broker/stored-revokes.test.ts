@@ -100,7 +100,7 @@ describe.each(['TypeScript', 'Celery'])('a %s worker on a Redis broker', (runtim
     expect((await take()).map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
   });
 
-  test('gets a revoked call to discard without waiting for its `debounce`, and a duplicate of that call waits in its place', async () => {
+  test('receives a revoked `unique` call for discarding at once, while an equal call that is not revoked keeps waiting for its `debounce`', async () => {
     const { send, tend, take, revoke } = await lab({ unique: [{ task: 'work', keep: 'Last', debounce: '1h' }] });
     await send(['a', 'b', 'c'].map((id) => call(id)));
     expect(await tend()).toMatchObject({ parked: 3, startable: 0 });
@@ -196,7 +196,7 @@ describe.each(['TypeScript', 'Celery'])('a %s worker on a Redis broker', (runtim
     { hours: 167, activity: 'Backlog', taken: 'a!' },
     { hours: 169, activity: 'Backlog', taken: 'a' },
   ] as const)(
-    'forgets a revoke after hours, or a week with a backlog: $hours hours later in a queue that is $activity, it gets $taken (! means revoked)',
+    'forgets a revoke within four hours, or a week if the queue has a backlog (after $hours hours, queue $activity: $taken, where ! means revoked)',
     async ({ hours, activity, taken }) => {
       const { send, take, revoke, expire, pass } = await lab();
       await revoke('a');
@@ -358,7 +358,7 @@ describe('the `revoke_unique` remote control command', () => {
   });
 });
 
-test('a plain revoke does not flag a running task for termination, and does not remove the flag of a task that was cancelled earlier', async () => {
+test('a revoke without `terminate` does not stop a running task, and does not undo the earlier cancellation of another task', async () => {
   const { send, worker, broker, client } = await openLab(() => redis.client(), { perKey: { key } });
   const { revoke, expire, pass } = openRevokes();
   const taker = await worker();

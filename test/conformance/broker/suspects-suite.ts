@@ -53,7 +53,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       return { broker, send, worker, dieWith, podUid };
     }
 
-    test('each run again alone and before other tasks, and the crash is counted against none of them', async () => {
+    test('each run again alone and before other tasks, and none of them is blamed for the crash', async () => {
       const { send, worker, dieWith } = await lab();
       await dieWith('a', 'b');
       await send('c');
@@ -66,7 +66,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect((await next.claim(9)).map(seen)).toEqual([{ id: 'c', deaths: 0, atOnce: undefined }]);
     });
 
-    test('are no longer suspected once one of them crashes a worker while running alone, and the crash counts against that task', async () => {
+    test('are cleared once one of them crashes a worker while running alone, and only that task is blamed for the crash', async () => {
       const { broker, worker, dieWith } = await lab();
       await dieWith('bad', 'good', 'well');
       expect(ids(await (await worker('alone')).claim(9))).toEqual(['bad']);
@@ -78,13 +78,13 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await next.claim(9))).toEqual(['good', 'well']);
     });
 
-    test('have the crash counted against them at once if the worker was running only one task', async () => {
+    test('are blamed for the crash at once if the worker was running only one task', async () => {
       const { worker, dieWith } = await lab();
       await dieWith('bad');
       expect((await (await worker()).claim(9)).map(seen)).toEqual([{ id: 'bad', deaths: 1, atOnce: 1 }]);
     });
 
-    test('go to an idle worker at once, while only one busy worker stops taking messages so that it can run one alone', async () => {
+    test('go to an idle worker at once, and make at most one busy worker stop taking messages in order to run one of them alone', async () => {
       const { send, worker, dieWith } = await lab();
       await send('x');
       await send('y');
@@ -101,7 +101,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await other.claim(9, 3))).toEqual(['e']);
     });
 
-    test('are not overtaken by higher-priority messages on the worker that is finishing its other tasks to run one alone', async () => {
+    test('run before higher-priority messages on a worker that has stopped taking messages in order to run one of them alone', async () => {
       const { send, worker, broker } = await lab();
       await send('a', { priority: 9 });
       await send('b', { priority: 9 });

@@ -52,7 +52,7 @@ test('workers poll a queue with a high rate limit rarely, and then take as many 
 });
 
 test.each(['before', 'while'])(
-  'a worker polls again when its own task ends %s it waits for a queue that is at its `maxInFlight` limit',
+  "a worker blocked by a queue's `maxInFlight` is woken by the end of its own task, which comes %s it waits for messages",
   async (when) => {
     const { broker, worker, fill } = lab();
     await broker.setRules(new Map([['q', { maxInFlight: 1 }]]));

@@ -74,19 +74,22 @@ describe.each<[string, () => Promise<unknown>, string, string?]>([
   ['a revoke', () => revoke('two'), 'Withdrawn'],
   ['one of many revokes', () => revoke(...Array.from({ length: 500 }, (_, at) => `id-${at}`), 'two'), 'Withdrawn'],
   ['a revoke of a stamp', () => revoke('\n["campaign","spring"]'), 'Withdrawn', one],
-])('a Celery worker on RabbitMQ that batches its Redis writes obeys %s', (_what, store, verdict, text = two) => {
-  test('from its very first message', async () => {
-    await store();
-    expect(await worker.take(text)).toBe(verdict);
-  });
+])(
+  'a Celery worker on RabbitMQ that batches its Redis writes does not start a task that is blocked by %s',
+  (_what, store, verdict, text = two) => {
+    test("if the block existed before the worker's first message", async () => {
+      await store();
+      expect(await worker.take(text)).toBe(verdict);
+    });
 
-  test('from its next batch on, if the worker is already busy', async () => {
-    await renewPermit();
-    await store();
-    await renewPermit();
-    expect(await worker.take(text)).toBe(verdict);
-  });
-});
+    test('once the worker has written its next batch, if the block began while the worker was busy', async () => {
+      await renewPermit();
+      await store();
+      await renewPermit();
+      expect(await worker.take(text)).toBe(verdict);
+    });
+  },
+);
 
 test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])(
   'a task that a Celery worker on RabbitMQ started just as the queue limit %o was set counts against that limit',
@@ -99,7 +102,7 @@ test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])(
   },
 );
 
-test('a message that RabbitMQ redelivers is checked against running tasks, even by a worker that may start new messages without asking Redis', async () => {
+test('a Celery worker does not run a RabbitMQ redelivery of a task that is running elsewhere, although it starts new messages without asking Redis', async () => {
   await other.take(one);
   await renewPermit();
   expect(await worker.take(one, 'Again')).toBe('Copy');
@@ -123,7 +126,7 @@ test('a message requeued to RabbitMQ still runs, although an earlier identical m
   expect(await other.take(one, 'Again')).toBe('Run');
 });
 
-test("a running task's whole message is saved in Redis if it is acknowledged to RabbitMQ before the worker's next batched write", async () => {
+test("a running task's whole message is saved in Redis when the worker acknowledges it to RabbitMQ early, even before the worker's next batched write", async () => {
   await worker.take(one);
   await worker.release(one);
   expect(await client.hgetall(worker.book)).toEqual({ 'one.0!': expect.stringContaining('"task": "demo"') as string });

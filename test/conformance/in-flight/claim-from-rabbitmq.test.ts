@@ -141,7 +141,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect([await second.take(one, 'Overtaken'), await second.take(one)]).toEqual(['Ended', 'Run']);
     });
 
-    test('a requeued message does not run after its redelivered copy has finished, even once Redis no longer remembers that the copy finished', async () => {
+    test('a message that a worker requeued is dropped if a redelivered copy of it has finished, even after Redis has forgotten that copy', async () => {
       await first.take(one, 'Again');
       await first.finish(one, 10);
       await client.del('arp:done', ...(await client.keys('arp:call:*')));
@@ -165,7 +165,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect(await second.take(one, 'Again')).toBe('Run');
     });
 
-    test('the message of a worker presumed dead runs on the second worker, which keeps it even if the first worker then finishes', async () => {
+    test('the message of a worker presumed dead runs on the second worker, and stays assigned to the second worker when the first one finishes after all', async () => {
       await first.take(one);
       await broker.retire(first.podUid, 'Stopped');
       expect(await second.take(one, 'Again')).toBe('Run');
@@ -233,12 +233,12 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect([await worker.take(one), await idsOf(worker)]).toEqual(['Shut', []]);
   });
 
-  test('learns that a task was cancelled', async () => {
+  test('is told not to run a message whose task was cancelled', async () => {
     await client.zadd(keys.marked, 1, 'one');
     expect([await worker.take(one), await worker.take(message('two'))]).toEqual(['Withdrawn', 'Run']);
   });
 
-  test('counts exactly one worker crash against a message that a dead Celery worker held', async () => {
+  test('records exactly one worker crash for a message that a dead Celery worker held', async () => {
     const dead = await open('Celery');
     await dead.take(one);
     await broker.retire(dead.podUid, 'Died');
@@ -322,7 +322,7 @@ describe('a Celery worker on RabbitMQ, which tracks its running tasks in Redis,'
     ['runs a task again', {}, marked],
     ['does not repeat a task without a result', { ignore_result: true }, []],
   ])(
-    "frees the task's share of `maxInFlight` and %s if a Redis failover has lost that the task finished",
+    "stops counting a finished task against `maxInFlight`, and %s, after a Redis failover has lost the record of the task's end",
     async (_what, headers, sent) => {
       const [worker, text] = [await open('Celery'), message('one', headers)];
       await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));

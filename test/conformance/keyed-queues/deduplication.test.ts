@@ -86,7 +86,7 @@ describe('deduplication (`unique`) of calls with custom message headers', () => 
     expect(await drain()).toEqual(['one', 'two=one other']);
   });
 
-  test('treats a call that reuses the id of a task that has replaced itself as a new call, which has to wait', async () => {
+  test('makes a new call wait if it reuses the task id of an earlier call whose replacement tasks (`replace()`) are still running', async () => {
     const { send, claim, release, client } = await lab({ unique: [{ task: 'work' }] });
     await send([withHeaders('export', { tenant: 'north' })]);
     const first = await claim();
@@ -138,13 +138,16 @@ describe('deduplication (`unique`) with `includeScheduled`, which also merges ca
   test.each([
     ['its own eta', {}, { eta: inMs(HOUR_MS) }, []],
     ['no eta of the withdrawn call', { eta: inMs(HOUR_MS) }, {}, ['two']],
-  ])('makes the duplicate of a cancelled call wait for %s', async (_name, one, two, runs) => {
-    const { send, tend, lines, drain } = await lab({ unique: [rule] });
-    await send([withHeaders('one', one), withHeaders('two', two)]);
-    await tend();
-    await lines.withdraw('jobs', ['one']);
-    expect(await drain()).toEqual(runs);
-  });
+  ])(
+    "honours only a duplicate's own eta once the first call is cancelled: the duplicate waits for %s",
+    async (_name, one, two, runs) => {
+      const { send, tend, lines, drain } = await lab({ unique: [rule] });
+      await send([withHeaders('one', one), withHeaders('two', two)]);
+      await tend();
+      await lines.withdraw('jobs', ['one']);
+      expect(await drain()).toEqual(runs);
+    },
+  );
 
   test('does not start a second series of calls when a task that keeps rescheduling itself is started again', async () => {
     const { send, claim, finish, tend, drain } = await lab({ unique: [rule] });
@@ -261,7 +264,7 @@ describe('`perKey.strictOrder`, which runs the tasks of one key in the order sen
     [{ strictOrder: true }, ['a1', 'a2', 'a3']],
     [{}, ['a2', 'a3', 'a1']],
   ])(
-    'a retried task a1 keeps its place only if the option is on: with %j, the tasks run as %j',
+    'a retried task (a1) runs before later tasks of its key only if the option is on: with %j, the order is %j',
     async (option, order) => {
       const { send, claim, release, drain } = await lab({ perKey: { ...perKey, ...option } });
       await send(['a1', 'a2', 'a3'].map((id) => ofTenant(id)));

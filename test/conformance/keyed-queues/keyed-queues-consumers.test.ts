@@ -184,14 +184,17 @@ describe.each(['TypeScript', 'Celery'])('a queue with `perKey` or `unique`, serv
   test.each([
     ['keeps its place in its key, which has had its turn', { perKey: { key } }, 'b1 a1 a2'],
     ['goes behind the others without a key', { unique: [{ task: 'other' }] }, 'a2 b1 a1'],
-  ])('a message that a worker hands back for another worker %s', async (_name, rules, order) => {
-    const { send, taker } = await lab(rules);
-    await send(tenants('a1 a2 b1'));
-    const worker = await taker();
-    const [first] = await worker.claim(1);
-    await end(worker, [first!], [{ queue: 'jobs', priority: 0, text: markYielded(first!.text, first!.tag) }]);
-    expect(idsOf(await worker.claim(9))).toBe(order);
-  });
+  ])(
+    'a message that a worker hands back unstarted is delivered again in fair order: it %s',
+    async (_name, rules, order) => {
+      const { send, taker } = await lab(rules);
+      await send(tenants('a1 a2 b1'));
+      const worker = await taker();
+      const [first] = await worker.claim(1);
+      await end(worker, [first!], [{ queue: 'jobs', priority: 0, text: markYielded(first!.text, first!.tag) }]);
+      expect(idsOf(await worker.claim(9))).toBe(order);
+    },
+  );
 
   test('a message with malformed headers is neither lost nor delivered twice', async () => {
     const { send, taker, tend } = await lab({ unique: [{ task: 'work', key: 'args[0]' }] });

@@ -23,12 +23,12 @@ async function running(rules: Rules, sent: readonly string[]) {
   return { ...lab, one, taken, survivor: { id: idsOf(taken), header: headerOf(taken[0], uniqueHeader) } };
 }
 
-describe('in a queue with `unique`, no older duplicate runs after the newest call', () => {
+describe('in a queue with `unique`, which merges equal calls, an outdated call never runs after the newest one', () => {
   test.each([
     [last, 'v1 v2', 'why'],
     [first, 'v2', ''],
   ])(
-    "when the running call's result cannot be shared with its duplicates: under %j, a worker next gets %s",
+    "if the running call's result cannot be shared with its duplicates (with the rule %j, a worker next receives %s)",
     async (rule, next, outcome) => {
       const { lines, one, survivor } = await running({ unique: [rule] }, ['v1', 'v2', 'v3']);
       await lines.endPrimary({ ...survivor, outcome: () => 'why', isUnshared: true });
@@ -38,7 +38,7 @@ describe('in a queue with `unique`, no older duplicate runs after the newest cal
   );
 
   test.each(['runs', 'is parked again'])(
-    "when the queue's `unique` rules are edited while the first call %s",
+    "if the queue's `unique` rules are edited while the first call %s",
     async (where) => {
       const { lines, one, survivor, taken, setRules, tend } = await running({ unique: [last] }, ['v1', 'v2', 'v3']);
       if (where !== 'runs') await one.requeue(taken);

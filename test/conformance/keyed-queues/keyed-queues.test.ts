@@ -171,7 +171,7 @@ describe('a queue with `unique`, which runs one of several equal calls and gives
     ['arrives', 'one'],
     ['was cancelled', 'two'],
   ])(
-    'holds duplicates back for a retry whose eta has just come: if the retry %s, the call "%s" runs',
+    'keeps duplicates waiting for the first call\'s retry until the retry arrives or is cancelled: if the retry %s, the call "%s" runs',
     async (fate, runs) => {
       const { send, worker, tend, client } = await lab({ unique: [{ task: 'work' }] });
       const [one, timers] = [await worker(), 'arp:lines:jobs$timers'];
@@ -273,7 +273,7 @@ describe('a queue with `unique`, which runs one of several equal calls and gives
     expect([messageId(next?.text ?? ''), headerOf(next, mergedHeader)]).toEqual(['next', '']);
   });
 
-  test('debounces a call no longer than `maxDelay`, and runs a duplicate instead when the first call is cancelled', async () => {
+  test('delays a debounced call no longer than `maxDelay`, and runs a duplicate in its place if that call is cancelled', async () => {
     const { send, tend, lines, setRules, worker } = await lab({ unique: [{ task: 'work', debounce: '1h' }] });
     await send([call('one'), call('two'), call('three')]);
     expect(await tend()).toMatchObject({ parked: 3, startable: 0, merged: 2 });

@@ -43,7 +43,7 @@ export function kubeApplySuite(name: string, open: () => Promise<KubeWorld>): vo
       return parseObject(resource, text) as DeploymentLike;
     };
 
-    test('creates a missing object, and changes nothing when the same object is applied again', async () => {
+    test('a server-side apply creates a missing object, and changes nothing when the same object is applied again', async () => {
       const made = await apply(2);
       expect(made).toMatchObject({ metadata: { generation: 1, labels: selector }, spec: { replicas: 2 } });
       // Not the version: on a real one a controller may have written the status meanwhile.
@@ -51,7 +51,7 @@ export function kubeApplySuite(name: string, open: () => Promise<KubeWorld>): vo
       expect([metadata.uid, metadata.generation, spec]).toEqual([made.metadata.uid, 1, made.spec]);
     });
 
-    test('owns the applied fields, removes those no longer applied, and keeps the fields of other managers', async () => {
+    test('a server-side apply owns the applied fields, removes those no longer applied, and keeps the fields of other managers', async () => {
       await apply(2, {}, { annotations: { version: '1', mine: 'yes' } });
       await patch({ metadata: { labels: { theirs: 'yes' } }, spec: { replicas: 7 } });
       const { metadata, spec } = await apply(3, {}, { annotations: { version: '2' } });
@@ -62,14 +62,14 @@ export function kubeApplySuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(spec.template.metadata).not.toHaveProperty('annotations.mine');
     });
 
-    test('leaves the status unchanged, and a status write does not raise the generation', async () => {
+    test("a server-side apply leaves an object's status unchanged, and a status write does not raise the generation", async () => {
       await apply(1);
       // The one count that a real Deployment controller, which writes this status too, takes as it finds it.
       await patch({ status: { collisionCount: 3 } }, 'status');
       expect(await apply(2)).toMatchObject({ metadata: { generation: 2 }, status: { collisionCount: 3 } });
     });
 
-    test('refuses an object with a stale resourceVersion', async () => {
+    test('a server-side apply with a stale resourceVersion is refused', async () => {
       const { resourceVersion } = (await apply(1)).metadata;
       await patch({ spec: { replicas: 5 } });
       expect(await failureOf(apply(2, { resourceVersion }))).toMatchObject({ code: 'Conflict', retryable: true });
@@ -81,7 +81,7 @@ export function kubeApplySuite(name: string, open: () => Promise<KubeWorld>): vo
       await expect.poll(() => ofNewest().catch(() => 0), { timeout: 60_000 }).toBe(2);
     });
 
-    test('recreates a deleted object, whatever resourceVersion is given', async () => {
+    test('a server-side apply recreates a deleted object, whatever resourceVersion is given', async () => {
       const { resourceVersion } = (await apply(1)).metadata;
       await deleteObject(world.client, resource, { namespace: world.namespace, name: 'w' });
       expect(await apply(2, { resourceVersion })).toMatchObject({ metadata: { generation: 1 }, spec: { replicas: 2 } });

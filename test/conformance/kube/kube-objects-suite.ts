@@ -49,7 +49,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       return parseObject(resource, await world.client.call({ method: 'PATCH', path, body, contentType, ...more }));
     };
 
-    test('are returned as stored when they are created', async () => {
+    test('the API server returns a newly created object as it was stored', async () => {
       const status = { state: 'Running' };
       const given = { ...aWorkflow(world.namespace, { name: 'w', labels: { team: 'a' } }), status };
       const created = await createObject<WorkflowLike>(world.client, resource, given);
@@ -61,7 +61,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(await read('none')).toBeUndefined();
     });
 
-    test('get a full name from generateName', async () => {
+    test('the API server gives an object a full name from its generateName', async () => {
       const made = [await create({ generateName: 'gen-' }), await create({ generateName: 'gen-' })];
       const names = made.map(({ metadata }) => metadata.name);
       for (const each of names) expect(each).toMatch(/^gen-[a-z0-9]{5}$/);
@@ -73,18 +73,18 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       { why: 'the name is invalid', metadata: { name: 'Not Valid' }, code: 'Invalid', retryable: false },
       { why: 'it has no name', metadata: {}, code: 'Invalid', retryable: false },
       { why: 'it has a version already', metadata: { name: 'v', resourceVersion: '5' }, code: 'ServerFailed' },
-    ])('are not created when $why', async ({ metadata, why: _why, ...failure }) => {
+    ])('the API server refuses to create an object when $why', async ({ metadata, why: _why, ...failure }) => {
       await create({ name: 'w' });
       expect(await failureOf(create(metadata))).toMatchObject(failure);
     });
 
-    test('are refused if their namespace differs from that of the request', async () => {
+    test('the API server refuses an object whose namespace differs from that of the request', async () => {
       const path = collectionPath(resource, world.namespace);
       const body = JSON.stringify(aWorkflow('elsewhere', { name: 'w' }));
       expect(await failureOf(world.client.call({ method: 'POST', path, body }))).toMatchObject({ code: 'Invalid' });
     });
 
-    test('get a new resourceVersion with every change, and a new generation with every change of the spec', async () => {
+    test('an object gets a new resourceVersion with every change, and a new generation with every change of its spec', async () => {
       const created = await create({ name: 'w' });
       const marked = await edit('w', { metadata: { labels: { a: 'b' } } });
       const stopped = await edit('w', { spec: { suspend: true } });
@@ -96,7 +96,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown).toMatchObject({ metadata: { labels: { a: 'b' } }, spec: { task: 'add', suspend: true } });
     });
 
-    test('keep their resourceVersion after a write that changes nothing', async () => {
+    test('an object keeps its resourceVersion after a write that changes nothing', async () => {
       // Until it has a status, the first change of any kind stores the default one.
       const created = await create({ name: 'w', labels: { a: 'b' } });
       const { metadata } = await patchStatus<WorkflowLike>(world.client, resource, created, { state: 'Running' });
@@ -104,7 +104,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(again.metadata).toEqual(metadata);
     });
 
-    test('have their status written separately from their other fields', async () => {
+    test("the API server writes an object's status separately from its other fields", async () => {
       await create({ name: 'w' });
       expect(await edit('w', { status: { state: 'Odd' } })).not.toHaveProperty('status');
       const path = objectPath(resource, { namespace: world.namespace, name: 'w' }, 'status');
@@ -115,7 +115,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown.metadata).not.toHaveProperty('labels');
     });
 
-    test('accept a status update only with their current resourceVersion', async () => {
+    test("the API server accepts a status update only with the object's current resourceVersion", async () => {
       const created = await create({ name: 'w' });
       const write = (over: WorkflowLike, patch: object): Promise<WorkflowLike> =>
         patchStatus<WorkflowLike>(world.client, resource, over, patch);
@@ -137,7 +137,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       { op: 'add', path: '/status/step/x', value: 'b' },
       { op: 'test', path: '/status/state', value: 'Failed' },
       { op: 'replace', path: '/metadata/uid', value: 'ffffffff-0000-4000-8000-000000000000' },
-    ])('refuse a whole JSON patch if one operation fails: $op $path', async (part) => {
+    ])('the API server refuses a whole JSON patch if one operation fails: $op $path', async (part) => {
       const first = await patchStatus(world.client, resource, await create({ name: 'w' }), { state: 'Running' });
       const isUid = part.path === '/metadata/uid';
       const path = objectPath(resource, { namespace: world.namespace, name: 'w' }, isUid ? undefined : 'status');
@@ -147,7 +147,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(await read('w')).toEqual(first);
     });
 
-    test('accept a JSON patch that replaces a missing field', async () => {
+    test('the API server accepts a JSON patch that replaces a missing field', async () => {
       const first = await patchStatus(world.client, resource, await create({ name: 'w' }), { state: 'Running' });
       const path = objectPath(resource, { namespace: world.namespace, name: first.metadata.name }, 'status');
       const patch = [{ op: 'replace', path: '/status/step', value: 'b' }];
@@ -155,7 +155,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(shown.status).toEqual({ state: 'Running', step: 'b' });
     });
 
-    test('are deleted only if the given UID and resourceVersion match, and the reply shows whether they existed', async () => {
+    test('the API server deletes an object only if the given UID and resourceVersion match, and its reply shows whether the object existed', async () => {
       const { metadata } = await create({ name: 'w' });
       const { uid = '', resourceVersion = '' } = metadata;
       const remove = (meant?: { uid: string; resourceVersion?: string }): Promise<boolean> =>
@@ -176,14 +176,17 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       { what: 'it is suspended', patch: { suspend: true }, code: undefined },
       { what: 'it gets a deadline', patch: { deadline: '1h' }, code: undefined },
       { what: 'a raised number of retries takes the cancel back', patch: { cancel: null, retryFailed: 3 } },
-    ])("accept only the permitted edits of a Workflow's spec: $what", async ({ patch, code }) => {
-      await create({ name: 'w' }, { task: 'add', cancel: true, retryFailed: 2 });
-      const failure = await failureOf(edit('w', { spec: patch }));
-      if (code === undefined) expect(failure).toBeUndefined();
-      else expect(failure).toMatchObject({ code, retryable: false });
-    });
+    ])(
+      'the API server lets a Workflow be suspended, retried or given a deadline, and refuses edits to its tasks or undoing a request: $what',
+      async ({ patch, code }) => {
+        await create({ name: 'w' }, { task: 'add', cancel: true, retryFailed: 2 });
+        const failure = await failureOf(edit('w', { spec: patch }));
+        if (code === undefined) expect(failure).toBeUndefined();
+        else expect(failure).toMatchObject({ code, retryable: false });
+      },
+    );
 
-    test('are refused with a permanent error if they are too large', async () => {
+    test('the API server refuses an object that is too large with a permanent error', async () => {
       const created = await create({ name: 'w' }, { task: 'add', args: ['x'.repeat(1_300_000)] });
       const tooLarge = { code: 'Invalid', retryable: false };
       const status = patchStatus(world.client, resource, created, { result: 'x'.repeat(400_000) });
@@ -195,7 +198,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(await read('v')).toBeUndefined();
     });
 
-    test('are listed by namespace and by labels, sorted by name', async () => {
+    test('the API server lists objects by namespace and by labels, sorted by name', async () => {
       for (const [called, team] of [
         ['b', 'one'],
         ['c', 'two'],
@@ -217,7 +220,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(all.objects.length).toBeGreaterThanOrEqual(3);
     });
 
-    test('are listed in pages that all come from the same snapshot as the first page', async () => {
+    test('all pages of a paginated list of objects come from the same snapshot as the first page', async () => {
       for (const called of ['a', 'b', 'c']) await create({ name: called });
       const page = async (query: KubeRequest['query']) => {
         const path = collectionPath(resource, world.namespace);

@@ -69,7 +69,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       return seen;
     };
 
-    test('deliver the changes since a version and then new changes, each once and in order', async () => {
+    test('a Kubernetes watch delivers the changes since a resourceVersion and then new changes, each once and in order', async () => {
       const version = await versionNow();
       const first = await create('a');
       const seen = watch(version);
@@ -85,7 +85,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(versions.every((each, i) => i === 0 || each > versions[i - 1]!)).toBe(true);
     });
 
-    test('resume where an earlier watch ended, without repeating its events', async () => {
+    test('a Kubernetes watch resumes where an earlier watch ended, without repeating events', async () => {
       const version = await versionNow();
       await create('a');
       await create('b');
@@ -103,7 +103,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(last)).toEqual(['Reported c']);
     });
 
-    test('report objects that start or stop matching their label selector', async () => {
+    test('a Kubernetes watch reports objects that start or stop matching its label selector', async () => {
       const version = await versionNow();
       const seen = watch(version, { labelSelector: 'team=one' });
       await create('a', { labels: { team: 'one' } });
@@ -117,7 +117,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(seen)).toEqual(['Reported a', 'Reported b', 'Deleted a', 'Deleted b']);
     });
 
-    test('report nothing from other namespaces', async () => {
+    test('a Kubernetes watch of one namespace reports nothing from other namespaces', async () => {
       const version = await versionNow();
       const seen = watch(version);
       const other = await open();
@@ -128,13 +128,13 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       await other.close();
     });
 
-    test('end without an error when their timeout expires', async () => {
+    test('a Kubernetes watch ends without an error when its timeout expires', async () => {
       const seen = watch(await versionNow(), { timeoutSeconds: 1 });
       await world.until('it ended', 10_000, () => seen.end !== undefined);
       expect(seen.end).toEqual({ error: undefined });
     });
 
-    test('report an expired resourceVersion as an error that a new list resolves', async () => {
+    test('a Kubernetes watch reports an expired resourceVersion as an error, and works again after a new list', async () => {
       const version = await versionNow();
       await create('a');
       world.network.forgetPast();
@@ -148,7 +148,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(anew)).toEqual(['Reported b']);
     });
 
-    test('fail when their connection is cut, and can be reopened', async () => {
+    test('a Kubernetes watch fails when its connection is cut, and can be reopened', async () => {
       const seen = watch(await versionNow());
       await create('a');
       await world.until('the watch is open', 10_000, () => seen.events.length === 1);
@@ -161,7 +161,7 @@ export function kubeWatchSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(told(next)).toEqual(['Deleted a']);
     });
 
-    test('deliver a bookmark every minute, from which the next watch can start', async () => {
+    test('a Kubernetes watch delivers a bookmark every minute, from which the next watch can start', async () => {
       const seen = watch(await versionNow());
       await create('a');
       // A watch gets no bookmark for a version that the server had when it began, and it may have begun after `a`.

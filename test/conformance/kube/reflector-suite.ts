@@ -69,7 +69,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       world.network.failing(false);
     };
 
-    test('caches existing objects, and follows creations and deletions', async () => {
+    test("the operator's watch cache holds the existing objects, and follows creations and deletions", async () => {
       expect(get('first')?.metadata).not.toHaveProperty('managedFields');
       await create('second');
       await untilKnown('second', 1_000);
@@ -79,7 +79,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
-    test('misses no change while its connection is cut, and needs no new list', async () => {
+    test("the operator's watch cache misses no change made while its connection was cut, and needs no new list", async () => {
       world.network.mute();
       await create('unseen');
       await remove('first');
@@ -89,7 +89,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
-    test('remembers an object that the operator has just created, until a watch or a list shows whether the object exists', async () => {
+    test("the operator's watch cache keeps an object that the operator has just created, until a watch or a list shows whether the object exists", async () => {
       const expected = (): readonly string[] => reflector.expected.list().map(({ metadata }) => metadata.name);
       const gone: string[] = [];
       reflector.expected.subscribe(({ metadata }) => gone.push(metadata.name));
@@ -110,7 +110,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(gone).toEqual(['reported-and-gone', 'goes']);
     });
 
-    test('resumes only after the delay that the server asked for', async () => {
+    test("the operator's watch cache reconnects only after the delay that the API server asked for", async () => {
       world.network.throttleNextWatch(2);
       const trimmedUntilMs = world.timers.nowMs();
       world.network.cut();
@@ -120,7 +120,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(1);
     });
 
-    test('lists again when its resourceVersion has expired, and notices objects that were deleted meanwhile', async () => {
+    test("the operator's watch cache lists again when its resourceVersion has expired, and notices objects that were deleted meanwhile", async () => {
       world.network.mute();
       await create('new');
       await remove('first');
@@ -132,7 +132,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.network.lists()).toBe(2);
     });
 
-    test('detects a dead network when its watch stays silent', async () => {
+    test("the operator's watch cache detects a dead network when its watch stays silent", async () => {
       await world.until('the watch is open', 5_000, () => world.network.watches() > 0);
       let heardAtMs = Infinity;
       reflector.subscribe(({ key }) => {
@@ -148,7 +148,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(world.timers.nowMs() - heardAtMs).toBeGreaterThan(inactivityMs - 50);
     });
 
-    test('distinguishes a deleted object from a new one with the same name', async () => {
+    test("the operator's watch cache distinguishes a deleted object from a new one with the same name", async () => {
       world.network.failing(true);
       world.network.cut();
       const before = get('first')?.metadata.uid;
@@ -164,7 +164,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       ]);
     });
 
-    test('reads long lists page by page', async () => {
+    test("the operator's watch cache reads long lists page by page", async () => {
       const names = Array.from({ length: 502 }, (_, i) => `many-${String(i)}`);
       for (let i = 0; i < names.length; i += 50) {
         await Promise.all(names.slice(i, i + 50).map((each) => create(each)));
@@ -180,7 +180,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       await world.settled(following);
     });
 
-    test('reads from the API server when a stale cache is not good enough', async () => {
+    test("an uncached list returns the API server's current objects even while the operator's watch cache is stale", async () => {
       world.network.mute();
       await remove('first');
       await create('fresh');
@@ -188,7 +188,7 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       expect(afresh.map(({ metadata }) => metadata.name)).toEqual(['fresh']);
     });
 
-    test('never lets an older watch event replace an object that the operator wrote', async () => {
+    test("the operator's watch cache never lets an older watch event replace an object that the operator wrote", async () => {
       const known = get('first')!;
       const written = await patchStatus<WorkflowLike>(world.client, resource, known, { state: 'Running' });
       reflector.adopt(written);

@@ -180,7 +180,7 @@ test('purging a `perKey` queue removes waiting calls and their duplicates even w
 });
 
 describe('the message counts of a queue with `perKey` or `unique`', () => {
-  test('are reported as long as the queue has such a setting or messages remain in its per-key queues', async () => {
+  test("are reported until `perKey` or `unique` has been removed and the queue's per-key queues are empty", async () => {
     const { send, tend, parked, setRules } = await lab({ perKey: { key }, maxParked: '1Ki' });
     expect(await parked.count()).toEqual({ parked: 0, merged: 0, isFull: false });
     await send(many(20, 'a'));
@@ -249,7 +249,7 @@ describe('a possible deadlock, in which a task waits in its queue for the runnin
       cycle: /a1 a3|a2 a4/,
     },
   ])(
-    "is reported only if that task's ancestors use up the whole `perKey` limit: a deadlock $why",
+    "is reported only if the waiting task's ancestors use up the whole `perKey` limit: a deadlock $why",
     async ({ maxInFlight, sent, cycle }) => {
       const { send, tend, worker, parked } = await lab({ perKey: { key, maxInFlight } });
       await send(tenants('a1 a2'));

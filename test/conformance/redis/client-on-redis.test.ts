@@ -38,7 +38,7 @@ test.each([
   { what: 'small canvases', count: 1_200, value: 1, calls: 3 },
   { what: 'large canvases', count: 4, value: 'x'.repeat(300_000), calls: 2 },
 ])(
-  '$what that are sent at the same time share Redis calls of a bounded size, and keep their order',
+  'the TypeScript client batches $what that are sent at the same time into Redis calls of a bounded size, in order',
   async ({ count, value, calls }) => {
     const results = await Promise.all(numbers(count).map(() => canvasOf(value).delay()));
     expect(await idsIn('workflows')).toEqual(results.map(({ id }) => id));

@@ -24,7 +24,7 @@ test.each([-90, 0, 90])(
   },
 );
 
-test('a worker ignores a correction for the clock of Redis that was stored before that clock was set back', async () => {
+test("a worker ignores the stored offset between Redis's clock and the true time if Redis's clock was set back afterwards", async () => {
   await storeRedisOffset(redis.client(), '', 90_000);
   await redis.client().pexpire('arp:clock', 150_000);
   expect(await measuredSeconds()).toBe(0);
@@ -34,7 +34,7 @@ test.each([
   { offset: -90, eta: 60, claimed: 'a1' },
   { offset: 90, eta: -30, claimed: '' },
 ])(
-  'a queue with `perKey` judges an eta by the true time when the clock of Redis is off by $offset s',
+  'a queue with `perKey` delivers a message with an eta at the right time, although the clock of Redis is off by $offset s',
   async ({ offset, eta, claimed }) => {
     const { send, worker, client } = await openLab(() => redis.client(), { perKey: { key: 'kwargs.tenant' } });
     await storeRedisOffset(client, '', offset * 1_000);

@@ -64,7 +64,7 @@ describe('a Redis host name in a connection Secret', () => {
     },
   );
 
-  test('is checked by its resolved address on every connect', async () => {
+  test('is resolved again on every connect, and refused once it resolves only to forbidden addresses', async () => {
     const port = Number(new URL(redis.url()).port);
     // For the test one address of loopback is another machine.
     const isRefused = (address: string): boolean => address !== '127.0.0.1';

@@ -93,7 +93,7 @@ test.for([
   ['redis.billing.svc', ownServices, 'refused'],
   ['localhost', ownServices, 'refused'],
 ] as const)(
-  "a Redis host name is checked against the allowlist and resolved for its Secret's namespace: %s with the allowlist %s gives %s",
+  "a Redis host name is refused unless allowlisted, and is resolved from its Secret's namespace: %s with the allowlist %s gives %s",
   async ([host, pattern, want]) => {
     const allowed = checkHostAllowed({ host, port: 6379 }, { allowedHosts: [pattern], namespace: 'shop' });
     const found = await new Promise((resolve) => {

@@ -36,7 +36,7 @@ async function runWith({ client, store }: ReturnType<typeof storesOf>, stored: r
   return { run, steps, again, results: ids.map((id) => `celery-task-meta-${id}`) };
 }
 
-test("a finished run drops its own copies only of results that Celery's result keys also hold, and gets the copies back when it is retried", async () => {
+test("a finished workflow run deletes its own copy of a task result only if Celery's result backend has it, and recovers the copy on a retry", async () => {
   const stores = storesOf('again');
   const { client, store, retention } = stores;
   const other = text.replace('ü', 'ö') as JsonText;
@@ -61,7 +61,7 @@ test('a succeeded run keeps no copies of its task results in Redis, only a short
   expect(await client.ttl(keys.record(run.run48))).toBeLessThanOrEqual(600);
 });
 
-test('a failed canvas from a client keeps one copy of each task result for a retry, and the duplicate result keys are deleted', async () => {
+test('when a canvas sent by a client fails, Redis keeps only one copy of each task result, so that the canvas can be retried', async () => {
   const { client, store, retention } = storesOf('sent');
   const { run, fence } = await beginRun(store);
   const records = [{ ...succeeded(1, text), slot: slot('Succeeded', { given: true }) }];
@@ -138,7 +138,7 @@ test.for([
   { clientState: 'PROGRESS', keepsOutcome: 1 },
   { clientState: 'SUCCESS', keepsOutcome: 0 },
 ])(
-  "the final result of a deleted canvas is kept only while the client's own result key has no final state: $clientState",
+  "deleting a canvas's run keeps the run's result in Redis only if the client's task id has no final result yet (client's state: $clientState)",
   async (given) => {
     const { client, store, retention } = storesOf('untold');
     const { run, fence } = await beginRun(store);

@@ -183,7 +183,7 @@ function plain(stored: StoredRun | undefined): unknown {
   return { head: { ...head, begunAtMs: 0 }, slots: [...slots], sorted, backlogCounts, outbox };
 }
 
-test('the Redis store of workflow runs answers random requests and stores data exactly as the reference implementation in core/ does', async () => {
+test('the Redis store of workflow runs answers random requests and stores data exactly as the in-memory reference implementation does', async () => {
   let count = 0;
   await fc.assert(
     fc.asyncProperty(fc.array(action, { minLength: 1, maxLength: 25 }), async (actions) => {

@@ -28,7 +28,7 @@ async function fullRun(store: RunStore): Promise<{ run: RunKey; fence: number; k
 }
 
 function restoreSuite(open: () => Promise<OpenRunStore>): void {
-  test('restores a run whose header record is lost, and accepts further writes to the run', async () => {
+  test('the store of workflow runs restores a run whose main record is lost, and accepts further writes to the run', async () => {
     const { store, lose } = await open();
     const { run, fence, known } = await fullRun(store);
     await lose(run);
@@ -37,7 +37,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.advance(run, request(fence, 3))).toEqual({ ok: true, rev: 4 });
   });
 
-  test('leaves nothing of the older stored state when a run is restored over it', async () => {
+  test('restoring a workflow run over an older stored state leaves nothing of the older state', async () => {
     const { store, lose, held } = await open();
     const { run, fence, known } = await fullRun(store);
     await lose(run);
@@ -52,7 +52,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
   });
 
   test.each([0, 1])(
-    'refuses to restore a run over stored state that is at least as new (newer by %i revisions), and returns the stored run',
+    'the store of workflow runs refuses to restore a run over stored state that is at least as new (newer by %i revisions)',
     async (newer) => {
       const { store } = await open();
       const { run, fence, known } = await fullRun(store);
@@ -65,7 +65,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     },
   );
 
-  test('refuses a restore with an outdated fencing token, and returns the current token', async () => {
+  test('the store of workflow runs refuses a restore with an outdated fencing token, and returns the current token', async () => {
     const { store, lose } = await open();
     const { run, fence, known } = await fullRun(store);
     const newer = await store.takeShard(shard);
@@ -75,7 +75,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.read(run)).toBeUndefined();
   });
 
-  test('after a total data loss, restores a run with its entry in the list of active runs, its counts of unsent tasks and its fencing token', async () => {
+  test('a workflow run restored after a total data loss is listed as active again, with its counts of unsent tasks and its fencing token', async () => {
     const { store, wipe, held } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
@@ -85,7 +85,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.takeShard(shard)).toBe(fence + 1);
   });
 
-  test('does not restore a run whose short (48-bit) id another run has taken meanwhile', async () => {
+  test('the store of workflow runs does not restore a run whose short (48-bit) id another run has taken meanwhile', async () => {
     const { store, wipe } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
@@ -96,7 +96,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.registered(shard)).toEqual([twin.run]);
   });
 
-  test('restores 100,000 task results in one call', async () => {
+  test('the store of workflow runs restores 100,000 task results in one call', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const huge = { base: 3, count: 100_000, width: 1 };
@@ -119,7 +119,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function slotsSuite(open: () => Promise<OpenRunStore>): void {
-  test('treats a run that has lost only its task states as lost, and restores the run completely', async () => {
+  test('the store of workflow runs treats a run that has lost only its task states as lost, and restores the run completely', async () => {
     const { store, loseSlots } = await open();
     const { run, fence, known } = await fullRun(store);
     await loseSlots(run);
@@ -133,7 +133,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.revisions([run])).toEqual([3]);
   });
 
-  test('starts a run from scratch if its task states are lost and the operator does not know that the run had begun', async () => {
+  test('a workflow run starts from scratch if its stored task states are lost and the operator does not know that the run had begun', async () => {
     const { store, loseSlots } = await open();
     const { run, fence } = await fullRun(store);
     await loseSlots(run);
@@ -143,7 +143,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
     expect([kept.size, maps.size, outbox.length, slots.length]).toEqual([0, 0, 0, 0]);
   });
 
-  test('does not mistake a run that has not yet sent any task for a run whose data is lost', async () => {
+  test('the store of workflow runs does not mistake a run that has not yet sent any task for a run whose data is lost', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     expect(await store.revisions([run])).toEqual([0]);
@@ -160,7 +160,7 @@ function slotsSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function fenceSuite(open: () => Promise<OpenRunStore>): void {
-  test('after a total data loss, refuses the older of two fencing tokens as soon as a write has used the newer token', async () => {
+  test('after a total data loss, the store of workflow runs refuses the older of two fencing tokens once a write has used the newer one', async () => {
     const { store, wipe } = await open();
     const { run, fence: older, known } = await fullRun(store);
     const newer = await store.takeShard(shard);
@@ -172,7 +172,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
   });
 
   test.each(['begin', 'advance'] as const)(
-    'relearns a lost fencing token from a call to `%s`, and then refuses older tokens',
+    'the store of workflow runs relearns a lost fencing token from a call to `%s`, and then refuses older tokens',
     async (how) => {
       const { store, wipe } = await open();
       await wipe();
@@ -187,7 +187,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
     },
   );
 
-  test('does not store the fencing token of a refused call', async () => {
+  test('the store of workflow runs does not keep the fencing token of a call that it refused', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     expect(await store.advance(run, request(fence + 5, 7))).toMatchObject({ ok: false, refusal: 'StaleRev' });
@@ -196,7 +196,7 @@ function fenceSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function readSuite(open: () => Promise<OpenRunStore>): void {
-  test('returns the revision numbers of several runs in the requested order, and none for lost runs', async () => {
+  test('the store of workflow runs returns the revision numbers of several runs in the requested order, and none for lost runs', async () => {
     const { store, lose } = await open();
     const { run: first, fence } = await beginRun(store);
     const keys = [first];
@@ -209,7 +209,7 @@ function readSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.revisions(many)).toEqual(many.map((_, i) => [0, undefined, 1, 0][i % 4]));
   });
 
-  test('reads a consistent snapshot of a run while another client writes', async () => {
+  test('the store of workflow runs returns a consistent snapshot of a run while another client writes', async () => {
     const writer = await open();
     const { run, fence } = await beginRun(writer.store);
     const readers = [writer.store, writer.another];

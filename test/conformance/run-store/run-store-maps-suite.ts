@@ -18,7 +18,7 @@ export function runStoreMapsSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function expansionSuite(open: () => Promise<OpenRunStore>): void {
-  test('creates a waiting task state for each item of a `map` step, in the same call that publishes the first items', async () => {
+  test('the store of workflow runs records each item of a `map` step as waiting, in the same call that publishes the first items', async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const list = `map-${run.run48}`;
@@ -33,7 +33,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
     expect(await pushed(list)).toEqual(['m0', 'm1']);
   });
 
-  test("returns the result of each item of a `map` step at that item's position, beside the results of other steps", async () => {
+  test("the store of workflow runs returns the result of each item of a `map` step at that item's position, beside other steps' results", async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const second = { step: 7, base: 38, count: 2, width: 1 };
@@ -56,7 +56,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
     ]);
   });
 
-  test('keeps nested `map` steps and their results when further maps start, the run is retried and the run is restored', async () => {
+  test('the store of workflow runs keeps nested `map` steps and their results when further maps start, and after a retry or a restore', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const inner = (index: number, base: number) =>
@@ -84,14 +84,14 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
     });
   });
 
-  test('accepts a `map` step over zero items', async () => {
+  test('the store of workflow runs accepts a `map` step over zero items', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { expansions: [{ step: 3, base: 8, count: 0, width: 1 }] }));
     expect([...(await store.read(run))!.maps]).toEqual([[3, { base: 8, count: 0, width: 1 }]]);
   });
 
-  test('creates the task states for a `map` step of 100,000 items in one call, and leaves earlier task states unchanged', async () => {
+  test('the store of workflow runs adds a `map` step of 100,000 items in one call, and leaves the states of earlier tasks unchanged', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(0, '1')] }));
@@ -105,7 +105,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.kept.get(100_002)).toBe('"last"');
   });
 
-  test("drops the old results of a `map` step's items, and no other results, when the step starts again with new items", async () => {
+  test("when a `map` step starts again with new items, the store of workflow runs drops only the results of that step's old items", async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const records = [succeeded(1, '1'), succeeded(member(4, 0), '2'), succeeded(member(6, 9), '3'), succeeded(7, '4')];
@@ -125,7 +125,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function stretchSuite(open: () => Promise<OpenRunStore>): void {
-  test("stores a thousand task outcomes in any order, each at its task's position, and keeps those already stored", async () => {
+  test('the store of workflow runs accepts a thousand task outcomes in any order, and keeps the outcomes that it already has', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const huge = { step: 0, base: 1, count: 1_000, width: 1 };
@@ -144,7 +144,7 @@ function stretchSuite(open: () => Promise<OpenRunStore>): void {
     }
   });
 
-  test('keeps the states of neighbouring tasks distinct when one call writes slightly different states', async () => {
+  test("the store of workflow runs returns each task's own state after one call has written nearly identical states for consecutive tasks", async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const given = [
@@ -161,7 +161,7 @@ function stretchSuite(open: () => Promise<OpenRunStore>): void {
     expect(given.map((_, at) => readSlot(slots, at))).toEqual(given);
   });
 
-  test('keeps the order of interleaved messages for two Redis lists and for an external broker', async () => {
+  test('the store of workflow runs keeps the order of interleaved messages for two Redis lists and for an external broker', async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const [a, b] = [`a-${run.run48}`, `b-${run.run48}`];
@@ -190,7 +190,7 @@ function roundSuite(open: () => Promise<OpenRunStore>): void {
     return { ...opened, run, fence, slots: withSlots(slots, [[failed.at, slot('Waiting', { attempt: 1 })]]) };
   }
 
-  test('replaces all task states when a run is retried, clears its cancellation, and drops the results of the steps that run again', async () => {
+  test('retrying a workflow run replaces its stored task states, clears its cancellation, and drops the results of the steps that run again', async () => {
     const { store, run, fence, slots } = await failedRun();
     const answer = await store.advance(run, request(fence, 1, { newRound: { slots, atTicks: 77, retried: 4 } }));
     expect(answer).toEqual({ ok: true, rev: 2 });
@@ -207,7 +207,7 @@ function roundSuite(open: () => Promise<OpenRunStore>): void {
     });
   });
 
-  test('counts how often a run was retried, and keeps the start times of the retries in order', async () => {
+  test('the store of workflow runs counts how often a run was retried, and keeps the start times of the retries in order', async () => {
     const { store, run, fence, slots } = await failedRun();
     for (const [i, atTicks] of [5, 0xffffffff, 7].entries()) {
       await store.advance(run, request(fence, 1 + i, { newRound: { slots, atTicks, retried: i + 1 } }));
@@ -215,7 +215,7 @@ function roundSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.head).toMatchObject({ rev: 4, round: 3, roundsAt: [5, 0xffffffff, 7] });
   });
 
-  test('lets a retried run create the items of a `map` step again, with its counts of unsent tasks', async () => {
+  test('the write that retries a workflow run can also create the items of a `map` step again and set the count of unsent tasks', async () => {
     const { store, held, run, fence, slots } = await failedRun();
     const expansions = [{ step: 3, base: slots.length / slotBytes, count: 1, width: 3 }];
     const given = { newRound: { slots, atTicks: 9, retried: 2 }, expansions, backlogCounts: [{ queue: 'q', held: 1 }] };
@@ -230,11 +230,14 @@ function roundSuite(open: () => Promise<OpenRunStore>): void {
     { what: 'records', given: { records: [succeeded(0, '1')] } },
     { what: 'messages', given: { publishes: [push(0, 'm')] } },
     { what: 'a cancel', given: { cancel: 'Cancelled' } },
-  ] as const)('refuses a write that starts a retry of a run and also contains $what', async ({ given }) => {
-    const { store } = await open();
-    const { run, fence } = await beginRun(store, newUid());
-    const newRound = { slots: new Uint8Array(8), atTicks: 1, retried: 1 };
-    await expect(store.advance(run, request(fence, 0, { ...given, newRound }))).rejects.toThrow(RangeError);
-    expect((await store.read(run))!.head).toMatchObject({ rev: 0, round: 0 });
-  });
+  ] as const)(
+    'the store of workflow runs refuses a write that starts a retry of a run and also contains $what',
+    async ({ given }) => {
+      const { store } = await open();
+      const { run, fence } = await beginRun(store, newUid());
+      const newRound = { slots: new Uint8Array(8), atTicks: 1, retried: 1 };
+      await expect(store.advance(run, request(fence, 0, { ...given, newRound }))).rejects.toThrow(RangeError);
+      expect((await store.read(run))!.head).toMatchObject({ rev: 0, round: 0 });
+    },
+  );
 }

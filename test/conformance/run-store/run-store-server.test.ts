@@ -57,7 +57,7 @@ async function untilAnswered(client: Redis): Promise<void> {
 
 const soon = { timeout: 60_000 };
 
-describe('the code that watches the Redis holding workflow state is warned of a possible data loss', () => {
+describe("the operator's monitor of the Redis that holds workflow state reports a possible data loss", () => {
   test('when the server restarts empty', async () => {
     const server = await startServer();
     const { store, onChanged, run, fence } = await watched(server.url);
@@ -110,7 +110,7 @@ describe('the code that watches the Redis holding workflow state is warned of a 
     expect(broken).not.toHaveBeenCalled();
   });
 
-  test('when the server was down as the watch began, because the server may have been replaced', async () => {
+  test('when the server was down as monitoring began, because the server may have been replaced', async () => {
     const server = await startServer();
     await server.kill();
     const client = openClient(server.url);
@@ -123,7 +123,7 @@ describe('the code that watches the Redis holding workflow state is warned of a 
   });
 });
 
-describe('the code that watches the Redis holding workflow state is not warned of a data loss', () => {
+describe("the operator's monitor of the Redis that holds workflow state reports no data loss", () => {
   test('when only the connection broke', async () => {
     const server = await startServer();
     const { client, onChanged } = await watched(server.url, 10);
@@ -137,7 +137,7 @@ describe('the code that watches the Redis holding workflow state is not warned o
     expect(onChanged).not.toHaveBeenCalled();
   });
 
-  test('after the watch has stopped', async () => {
+  test('after monitoring has stopped', async () => {
     const server = await startServer();
     const { client, store } = await watched(server.url);
     const [first, second] = [vi.fn(), vi.fn()];
@@ -151,7 +151,7 @@ describe('the code that watches the Redis holding workflow state is not warned o
   });
 });
 
-test('a watch for Redis restarts that is stopped in the middle of a check gives no notification', async () => {
+test("the operator's monitor of Redis restarts reports nothing if it is stopped just as Redis reconnects", async () => {
   const server = await startServer();
   await server.kill();
   const client = openClient(server.url);

@@ -16,7 +16,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     return { store, run, fence };
   }
 
-  test('stores only the first signal for a `wait` step, announces the signal once, and refuses a write that was computed without it', async () => {
+  test('the store of workflow runs keeps only the first signal sent to a `wait` step, and refuses a write made without knowing of that signal', async () => {
     const { store, run, fence } = await waiting();
     expect([await store.storeSignal(run, write), await store.storeSignal(run, write)]).toEqual([true, false]);
     expect(await store.takeSignalled()).toContain(run.uid);
@@ -43,14 +43,17 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
       change: { expansions: [{ step: 0, base: 3, count: 1, width: 1 }] },
       guard: { slotsBytes: 24 },
     },
-  ])('refuses a signal for a `wait` step once $why', async ({ change, guard }) => {
-    const { store, run, fence } = await waiting();
-    expect(await store.storeSignal(run, { ...write, key: 'before', guard })).toBe(true);
-    await store.advance(run, request(fence, 1, change));
-    expect(await store.storeSignal(run, { ...write, guard })).toBe(false);
-  });
+  ])(
+    'the store of workflow runs refuses a signal for a `wait` step if, since the sender read the run, $why',
+    async ({ change, guard }) => {
+      const { store, run, fence } = await waiting();
+      expect(await store.storeSignal(run, { ...write, key: 'before', guard })).toBe(true);
+      await store.advance(run, request(fence, 1, change));
+      expect(await store.storeSignal(run, { ...write, guard })).toBe(false);
+    },
+  );
 
-  test('restores the signals for `wait` steps with their run, and deletes outdated signals when the run is retried', async () => {
+  test("the store of workflow runs restores the signals sent to a run's `wait` steps, and deletes outdated signals when the run is retried", async () => {
     const { store, run, fence } = await waiting();
     for (const key of ['2', '5.0']) await store.storeSignal(run, { ...write, key });
     const known = (await store.read(run))!;
@@ -60,7 +63,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))?.signals).toEqual(new Map([['5.0', signal]]));
   });
 
-  test('deletes the results of an earlier loop iteration on request, even those that the same call stores', async () => {
+  test('the store of workflow runs deletes the results of an earlier loop iteration on request, even those that the same call stores', async () => {
     const { store, run, fence } = await waiting();
     await store.storeSignal(run, write);
     const expansions = [{ step: 3, base: 6, count: 3, width: 2 }];

@@ -32,7 +32,7 @@ export function runStoreSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function beginSuite(open: () => Promise<OpenRunStore>): void {
-  test('begins a new run empty, at revision 0', async () => {
+  test('a new workflow run is stored empty, at revision 0', async () => {
     const { store } = await open();
     const uid = newUid();
     const fence = await store.takeShard(shard);
@@ -56,7 +56,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect([slots.length, kept.size, maps.size, backlogCounts.size, waiting]).toEqual([0, 0, 0, 0, []]);
   });
 
-  test('returns the stored run when the same run is started again, even with a different spec', async () => {
+  test('starting the same workflow run again returns the stored run, even if the spec differs', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '1.0')], publishes: [outbox(2, 'entry')] }));
@@ -69,7 +69,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(again.stored.outbox).toEqual(['entry']);
   });
 
-  test('remembers which concurrency limit (`spec.limit`) a run counts against', async () => {
+  test('the store of workflow runs remembers which concurrency limit (`spec.limit`) a run counts against', async () => {
     const { store } = await open();
     const { run: plain, fence } = await beginRun(store);
     const [uid, permit] = [newUid(), 'release limit:ml/release/a ü'];
@@ -79,7 +79,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.permits([plain.uid, uid, newUid()])).toEqual([undefined, permit, undefined]);
   });
 
-  test('does not recreate a missing run when the caller says that the run must already exist', async () => {
+  test('the store of workflow runs does not recreate a missing run when the caller says that the run must already exist', async () => {
     const { store } = await open();
     const uid = newUid();
     const fence = await store.takeShard(shard);
@@ -88,7 +88,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.registered(shard)).filter((run) => run.uid === uid)).toEqual([]);
   });
 
-  test('gives two active runs whose short (48-bit) ids would collide different ids in the same shard', async () => {
+  test('the store of workflow runs gives different short (48-bit) ids to active runs whose UIDs would yield the same short id', async () => {
     const { store } = await open();
     const first = await beginRun(store);
     const twins = ['1', '2', '3'].map((end) => `${first.run.uid.slice(0, -1)}${end}`.replace('-4000-', `-400${end}-`));
@@ -102,7 +102,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     await expect(store.begin(fifth)).rejects.toMatchObject({ name: 'RunStoreUnavailable' });
   });
 
-  test('refuses to start a run with an outdated fencing token, and returns the current token', async () => {
+  test('the store of workflow runs refuses to start a run with an outdated fencing token, and returns the current token', async () => {
     const { store } = await open();
     const old = await store.takeShard(shard);
     const fence = await store.takeShard(shard);
@@ -114,21 +114,21 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.read({ uid, run48: run48Of(uid) })).toBeUndefined();
   });
 
-  test('reports the fencing token of a shard of runs, and which operator took the shard last', async () => {
+  test('the store of workflow runs reports the fencing token of a shard of runs, and which operator took the shard last', async () => {
     const { store } = await open();
     await store.takeShard(1, 'first term');
     const fence = await store.takeShard(1, 'second term');
     expect((await store.fences(2))[1]).toEqual({ fence, taken: { fence, holder: 'second term' } });
   });
 
-  test('keeps the fencing tokens of different shards independent', async () => {
+  test('the store of workflow runs keeps the fencing tokens of different shards independent', async () => {
     const { store } = await open();
     const before = await store.takeShard(0);
     await store.takeShard(1);
     expect(await store.takeShard(0)).toBe(before + 1);
   });
 
-  test('lists exactly the active runs of a shard', async () => {
+  test('the store of workflow runs lists exactly the active runs of a shard', async () => {
     const { store } = await open();
     const { run } = await beginRun(store);
     expect(await store.registered(shard)).toContainEqual(run);
@@ -137,7 +137,7 @@ function beginSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function advanceSuite(open: () => Promise<OpenRunStore>): void {
-  test('returns task states as they were written, in any order, with zeros for tasks that have no state yet', async () => {
+  test('the store of workflow runs returns task states as they were written, in any order, with zeros for tasks that have no state yet', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const first = slot('Lost', { lost: 15, carried: true, attempt: 0xfffe, atTicks: 0xfffffff0 });
@@ -162,14 +162,14 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     '{"a" :  [ 1e400 , "\u2028"] }',
     `"${'ä'.repeat(100_000)}"`,
     '""',
-  ])('returns a stored task result byte for byte: %.24s', async (text) => {
+  ])('the store of workflow runs returns a task result byte for byte: %.24s', async (text) => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(3, text)] }));
     expect((await store.read(run))!.kept.get(3)).toBe(text);
   });
 
-  test('keeps the first recorded outcome of a step, with its result', async () => {
+  test('the store of workflow runs keeps the first outcome and result recorded for a step, and ignores later ones', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { records: [succeeded(1, '"first"')] }));
@@ -183,7 +183,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     ]);
   });
 
-  test('keeps the first of two outcomes of one step in one call', async () => {
+  test('the store of workflow runs keeps the first outcome when one call contains two outcomes for the same step', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const records = [{ at: 1, slot: slot('Running') }, succeeded(1, '"first"'), succeeded(1, '"second"')];
@@ -193,7 +193,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect(readSlot(stored.slots, 1).state).toBe('Succeeded');
   });
 
-  test('publishes messages to each Redis list in the given order', async () => {
+  test("the store of workflow runs publishes a run's messages to each Redis list in the given order", async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const [a, b] = [`a-${run.run48}`, `b-${run.run48}`];
@@ -206,7 +206,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect([0, 1, 2, 3, 4].map((step) => readSlot(slots, step).state)).toEqual(Array(5).fill('Published'));
   });
 
-  test('keeps a message for an external broker until the message is marked as published', async () => {
+  test('the store of workflow runs keeps a message for an external broker until the operator confirms that it was published', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { publishes: [outbox(0, 'é1'), outbox(1, 'e2'), outbox(2, 'e3')] }));
@@ -216,7 +216,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.outbox).toEqual(['e3']);
   });
 
-  test("keeps a count of a run's ready but unsent tasks for each queue, and removes a count of zero", async () => {
+  test("the store of workflow runs keeps a count of a run's ready but unsent tasks for each queue, and removes a count of zero", async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
     const other = await beginRun(store, newUid(), fence);
@@ -242,7 +242,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
   });
 
   test.each(['Cancelled', 'DeadlineExceeded'] as const)(
-    'keeps the first reason for which a run was cancelled, and ignores later reasons: %s',
+    'the store of workflow runs keeps the first reason for which a run was cancelled, and ignores later reasons: %s',
     async (cancel) => {
       const { store } = await open();
       const { run, fence } = await beginRun(store);
@@ -256,7 +256,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     },
   );
 
-  test('accepts pipelined writes, each based on the revision that the previous write will produce', async () => {
+  test('the store of workflow runs accepts pipelined writes, each based on the revision that the previous write will produce', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const calls = [0, 1, 2, 3].map((rev) =>
@@ -265,7 +265,7 @@ function advanceSuite(open: () => Promise<OpenRunStore>): void {
     expect(await Promise.all(calls)).toEqual([1, 2, 3, 4].map((rev) => ({ ok: true, rev })));
   });
 
-  test('accepts 500 messages in one call, and refuses 501', async () => {
+  test('the store of workflow runs accepts 500 messages in one call, and refuses 501', async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const list = `many-${run.run48}`;
@@ -301,7 +301,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     return { ...opened, run, fence, list, isUntouched };
   }
 
-  test('refuses a write to a run whose header record is missing, and changes nothing', async () => {
+  test('the store of workflow runs refuses a write to a run whose main record is missing, and changes nothing', async () => {
     const { store, run, fence, list, lose, isUntouched } = await prepared(open);
     await lose(run);
     expect(await store.advance(run, full(fence, 1, list))).toEqual({ ok: false, refusal: 'HeadMissing' });
@@ -309,7 +309,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     await isUntouched();
   });
 
-  test('refuses a write with an outdated fencing token, returns the current token, and changes nothing', async () => {
+  test('the store of workflow runs refuses a write with an outdated fencing token, returns the current token, and changes nothing', async () => {
     const { store, run, fence, list, isUntouched } = await prepared(open);
     const before = await store.read(run);
     await store.takeShard(shard);
@@ -320,19 +320,22 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.advance(run, full(fence + 1, 1, list))).toEqual({ ok: true, rev: 2 });
   });
 
-  test.each([0, 2])('refuses a write at the wrong revision %i, and returns the stored run', async (rev) => {
-    const { store, run, fence, list, isUntouched } = await prepared(open);
-    const before = (await store.read(run))!;
-    const answer = await store.advance(run, full(fence, rev, list));
-    expect(answer).toMatchObject({ ok: false, refusal: 'StaleRev' });
-    if (!('stored' in answer)) throw new Error('nothing given');
-    expect(answer.stored).toMatchObject({ head: before.head, kept: before.kept, outbox: [] });
-    expect(readSlot(answer.stored.slots, 0)).toEqual(slot('Succeeded'));
-    expect(await store.read(run)).toEqual(before);
-    await isUntouched();
-  });
+  test.each([0, 2])(
+    'the store of workflow runs refuses a write based on the wrong revision %i, and returns the stored run',
+    async (rev) => {
+      const { store, run, fence, list, isUntouched } = await prepared(open);
+      const before = (await store.read(run))!;
+      const answer = await store.advance(run, full(fence, rev, list));
+      expect(answer).toMatchObject({ ok: false, refusal: 'StaleRev' });
+      if (!('stored' in answer)) throw new Error('nothing given');
+      expect(answer.stored).toMatchObject({ head: before.head, kept: before.kept, outbox: [] });
+      expect(readSlot(answer.stored.slots, 0)).toEqual(slot('Succeeded'));
+      expect(await store.read(run)).toEqual(before);
+      await isUntouched();
+    },
+  );
 
-  test('publishes only clean-up tasks for a cancelled run, and refuses a whole write that also contains other tasks', async () => {
+  test('for a cancelled run, the store of workflow runs publishes clean-up tasks but refuses a write that also contains other tasks', async () => {
     const { store, run, fence, list, pushed, isUntouched } = await prepared(open);
     await store.advance(run, request(fence, 1, { cancel: 'Cancelled' }));
     const cleanUp = { ...push(4, 'clean', list), isCleanUp: true };
@@ -350,7 +353,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
     expect(await pushed(list)).toEqual(['clean']);
   });
 
-  test('refuses one of two writes that are based on the same revision', async () => {
+  test('the store of workflow runs refuses one of two writes that are based on the same revision', async () => {
     const { store, run, fence, list, pushed } = await prepared(open);
     const both = ['mine', 'yours'].map((message) =>
       store.advance(run, request(fence, 1, { publishes: [push(2, message, list)] })),
@@ -361,7 +364,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function endSuite(open: () => Promise<OpenRunStore>): void {
-  test('removes an ended run from the list of active runs and the counts of unsent tasks, keeps it readable, and tolerates ending it twice', async () => {
+  test('ending a workflow run, even twice, removes it from the active runs and the counts of unsent tasks, but keeps it readable', async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
     const backlogCounts = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
@@ -373,7 +376,7 @@ function endSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.kept.get(0)).toBe('1');
   });
 
-  test('does not give the short (48-bit) id of an ended run to another run, and lists the ended run as active again when it restarts', async () => {
+  test('an ended workflow run keeps its short (48-bit) id, and is listed as active again under that id when it restarts', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.end(run);

@@ -7,7 +7,7 @@ const expansions = [{ step: 3, base: 8, count: 10, width: 3 }];
 
 /** What every run store promises of texts that its callers do not hold. */
 export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
-  test('returns the results of individual tasks, including items of a `map` step, and nothing for a task without a result', async () => {
+  test('the store of workflow runs returns the results of individual tasks, including `map` items, and nothing for a task without a result', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.advance(run, request(fence, 0, { expansions, records: [succeeded(1, '"ü"'), succeeded(37, '[2.0]')] }));
@@ -18,7 +18,7 @@ export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.texts(run, maps, many)).toEqual(many.map((at) => (at === 1 ? '"ü"' : '[2.0]')));
   });
 
-  test('keeps an already stored result when a run is restored only if the restore refers to that result by its length', async () => {
+  test('restoring a workflow run keeps the stored task results that the restore lists by length instead of content, and drops unlisted results', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const records = [succeeded(1, '"stays"'), succeeded(0, '"goes"'), succeeded(37, '"stays too"')];
@@ -45,7 +45,7 @@ const long = `"${'x'.repeat(900_000)}"`;
 
 /** What a store promises that does not send all of a run that keeps much. */
 export function lengthsSuite(open: () => Promise<OpenRunStore>): void {
-  test('returns only the lengths of long results when a run holds much data, but all failures in full', async () => {
+  test('reading a workflow run that holds much data returns only the lengths of long task results, but all failures in full', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const failure = json(`{"exc":${JSON.stringify('e'.repeat(30_000))},"traceback":null}`);

@@ -114,7 +114,7 @@ describe('the Redis data of a workflow run', () => {
     { digest: 'd1', adopted: 1 },
     { digest: 'of another spec', adopted: 0 },
   ])(
-    'includes a signal sent before the run began only if the spec is unchanged: $adopted kept with the spec digest $digest',
+    'keeps a signal sent to a `wait` step before the run began only if the spec is unchanged ($adopted kept, spec digest $digest)',
     async ({ digest, adopted }) => {
       const [own, prefix] = [client(), `early-${adopted}-`];
       const store = new RedisRunStore({ client: own, prefix });
@@ -188,7 +188,7 @@ describe('the Redis data of a workflow run', () => {
     expect(await client(5).keys('arp:r:*')).toEqual([]);
   });
 
-  test("stays apart from the run's messages, which go to the broker's database if all their queues are there", async () => {
+  test("stays in its own Redis database when all of the run's messages go to the broker's database", async () => {
     const home = client(3);
     const store = new RedisRunStore({ client: home, prefix: '', addressOf: inDatabase });
     const { run, fence } = await beginRun(store);

@@ -70,7 +70,7 @@ export function recordSuite(open: () => RecordPlace): void {
     };
   }
 
-  test("the record of a canvas that workers drive themselves is found by name or by short id, and includes the canvas's message only on request", async () => {
+  test('a canvas that runs without the operator can be looked up by name or short id, and its message is returned only on request', async () => {
     const { store, records } = await withRecords(recordOf('a'), recordOf('b'));
     const [whole] = await records.read(['a'], 'WithMessage');
     expect(whole).toEqual({
@@ -103,7 +103,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await poll()).counts).toEqual({ live: 1, total: 2, done: 1 });
   });
 
-  test('a client may start a canvas without the operator only while its TaskQueue allows that, and only under an unused name', async () => {
+  test("a client may start a canvas without the operator only while the canvas's TaskQueue allows that, and only under an unused name", async () => {
     const { records, addAsClient, write } = await withRecords();
     const queue = { name: 'canvases', queueName: 'arpeggio' };
     expect(await addAsClient(recordOf('a'))).toBe('Refused');
@@ -115,7 +115,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await addAsClient(recordOf('b'))).toBe('Refused');
   });
 
-  test('recording a new canvas deletes old final results under the task ids that it reuses, and stores the size of its first chord', async () => {
+  test('starting a canvas that reuses task ids deletes the old final results under those ids, but not a PROGRESS state', async () => {
     const { records, chords, setResult, hasResult } = await withRecords();
     const reusedIds = ['SUCCESS', 'FAILURE', 'REVOKED', 'PROGRESS'];
     for (const id of reusedIds) await setResult(id, resultOf(id));
@@ -124,7 +124,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await chords.report({ groupId: 'group', taskId: 't', index: 0, entry: '[]' })).toBeDefined();
   });
 
-  test("a worker that repeats a step may send the next step until the step's result is stored, and always if the step is part of a chord's header", async () => {
+  test("a worker that reruns a canvas step may send the next step only if no result is stored yet, or the step is in a chord's header", async () => {
     const { claim, setResult, poll } = await withRecords(recordOf('a'));
     expect([await claim('a', 1), await claim('a', 1)]).toEqual(['Granted', 'Granted']);
     await setResult(encodedIdOf(uidOf('a'), 1), resultOf('SUCCESS'));
@@ -133,7 +133,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await poll()).toMatchObject({ records: [], counts: { done: 1 } });
   });
 
-  test('a canvas that workers drive themselves notifies the operator once: at its end, at a failure, or when two executions of a step disagree', async () => {
+  test('a canvas whose workers send each next step notifies the operator once: at its end, at a failure, or when two executions of a step disagree', async () => {
     const { claim, polled, records } = await withRecords(...['a', 'b', 'c', 'd'].map((name) => recordOf(name)));
     for (const name of ['a', 'c', 'd']) await claim(name, 1);
     expect([await claim('a', 2), await claim('b', 1, 'Failed')]).toEqual(['Granted', 'Granted']);
@@ -143,7 +143,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await records.read(['b']))[0]?.claims.get(1)?.outcome).toBe('Failed');
   });
 
-  test('once the operator starts taking over a canvas, workers may send no further steps, and starting the takeover again changes nothing', async () => {
+  test("once the operator starts to send a canvas's steps in place of the workers, workers may send no more steps, and repeating that takeover changes nothing", async () => {
     const { claim, records, finish } = await withRecords(recordOf('a'));
     await claim('a', 1);
     const frozen = await records.freeze('a', 'first');
@@ -153,7 +153,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await finish('a')).toEqual([]);
   });
 
-  test("during the operator's takeover of a canvas, a worker may still send the errbacks of an already failed step until the failure is stored", async () => {
+  test("while the operator takes over sending a canvas's steps, a worker may still send a failed step's errbacks until the failure is stored", async () => {
     const { claim, records, setResult } = await withRecords(recordOf('a'));
     await claim('a', 1, 'Failed');
     await records.freeze('a', '');
@@ -174,7 +174,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(verdicts).toEqual(['TakenOver', 'TakenOver', 'Unrecorded']);
   });
 
-  test('cancelling a canvas at once stops workers from sending next steps, and a finished canvas accepts only a request for a Workflow object', async () => {
+  test('cancelling a running canvas immediately stops workers from sending its next steps, while cancelling a finished canvas has no effect', async () => {
     const { claim, store, records, finish } = await withRecords(recordOf('a'), recordOf('b'));
     await finish('b');
     const asked = [await records.request('b', 'Cancel'), await records.request('b', 'Workflow')];
@@ -188,7 +188,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await records.read(['a', 'b'])).map((each) => each?.isCancelled)).toEqual([true, false]);
   });
 
-  test('a canvas that workers drive themselves is marked finished once, its unneeded results are deleted, and only a limited number are kept', async () => {
+  test('a canvas that ran without the operator is recorded as finished only once, and the oldest finished canvas is dropped beyond a limit', async () => {
     const place = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'), recordOf('c', { isOwed: true }));
     const { store, records, finish, poll } = place;
     await place.setResult('surplus', resultOf('SUCCESS'));
@@ -201,7 +201,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await records.add(recordOf('a'))).toBe('Taken');
   });
 
-  test('a full Redis drops a finished canvas at once unless it still needs a Workflow object, and repeats of its steps are still refused', async () => {
+  test('when Redis is full, the record of a finished canvas is dropped at once, unless the operator still has to create a Workflow object for it', async () => {
     const { records, finish, claim, setFull } = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'));
     await setFull?.(true);
     await Promise.all([finish('a'), finish('b')]).finally(() => setFull?.(false));
@@ -209,7 +209,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect([kept, await claim('b', 1)]).toEqual([setFull === undefined ? ['a', 'b'] : ['a'], 'Duplicate']);
   });
 
-  test('the list of canvases that wait to start has the earliest ones of each queue, however many wait in another queue', async () => {
+  test('listing the canvases that wait to start returns the earliest ones of every queue, however many wait in another queue', async () => {
     const waiting = (name: string, queue: string, dueAtMs: number) =>
       recordOf(name, { backlog: { name, queue, dueAtMs } });
     const many = Array.from({ length: HEADS_BATCH_SIZE + 1 }, (_, at) => waiting(`n${at}`, 'long', 100 - at));

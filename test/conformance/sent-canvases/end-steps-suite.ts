@@ -66,7 +66,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     return published;
   }
 
-  test('takes one call, which records the step, sends the next messages, stores and publishes the results, and acknowledges the message', async () => {
+  test('one Redis script call finishes a canvas step: it sends the next messages, stores and publishes the results, and acknowledges the message', async () => {
     const { broker, results, records, end, poll } = await openRuns();
     const published = await subscribeTo(keyOf('a'), 'client-a1');
     await results.set(keyOf('a'), '{"status": "STARTED"}');
@@ -83,7 +83,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     expect(await poll()).toMatchObject({ records: [{ name: 'a' }], counts: { done: 2 } });
   });
 
-  test('does not send the next messages again when the worker retries after a lost reply', async () => {
+  test('the Redis script that finishes a canvas step does not send the next messages again when the worker retries after a lost reply', async () => {
     const { broker, end, claim } = await openRuns();
     expect(await end([stepOf('a'), stepOf('a')])).toEqual(['Ended', 'Declined']);
     expect([await end([stepOf('a')]), await claim('a')]).toEqual([['Declined'], 'Duplicate']);
@@ -100,16 +100,19 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     ['a compressed result is stored', ({ results }) => results.set('client-a1', '\0zlib')],
     ['the key of a result has another type', ({ results }) => results.sadd('client-a1', 'x')],
     ['the key of its second queue is not a list', ({ broker }) => broker.set('second-a', 'x')],
-  ])('is declined and changes nothing if %s, while another step in the same call finishes', async (_title, prepare) => {
-    const runs = await openRuns();
-    await runs.broker.lpush('first-a', 'older');
-    await prepare(runs);
-    const before = await runs.dump();
-    expect(await runs.end([stepOf('a')])).toEqual(['Declined']);
-    expect(await runs.dump()).toEqual(before);
-    expect(await runs.end([stepOf('a'), stepOf('b')])).toEqual(['Declined', 'Ended']);
-    expect(await runs.broker.lrange('first-b', 0, -1)).toEqual(['1 of tag-b']);
-  });
+  ])(
+    'the Redis script that finishes canvas steps leaves a step untouched if %s, and still finishes another step in the same call',
+    async (_title, prepare) => {
+      const runs = await openRuns();
+      await runs.broker.lpush('first-a', 'older');
+      await prepare(runs);
+      const before = await runs.dump();
+      expect(await runs.end([stepOf('a')])).toEqual(['Declined']);
+      expect(await runs.dump()).toEqual(before);
+      expect(await runs.end([stepOf('a'), stepOf('b')])).toEqual(['Declined', 'Ended']);
+      expect(await runs.broker.lrange('first-b', 0, -1)).toEqual(['1 of tag-b']);
+    },
+  );
 
   async function clientWith(rules: readonly string[]): Promise<Redis> {
     const [client, username] = [redis.client(), randomUUID()];
@@ -121,24 +124,27 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
   test.each([
     ['use the second queue', ['~arp:*', '~c*', '~first-*', '~unacked', '~index', 'allchannels']],
     ['write the claim', ['~*', 'allchannels', '-hset']],
-  ])('is declined, and changes and publishes nothing, if the Redis account may not %s', async (_title, rules) => {
-    const { broker, end, dump } = await openRuns();
-    const [client, before, published] = [await clientWith(rules), await dump(), await subscribeTo('client-a1')];
-    expect(await end([stepOf('a')], { client })).toEqual(['Declined']);
-    expect(await dump()).toEqual(before);
-    await broker.publish('client-a1', 'later');
-    await expect.poll(() => published.length).toBeGreaterThan(0);
-    expect(published).toEqual([['client-a1', 'later']]);
-  });
+  ])(
+    'the Redis script that finishes a canvas step changes and publishes nothing if the Redis account may not %s',
+    async (_title, rules) => {
+      const { broker, end, dump } = await openRuns();
+      const [client, before, published] = [await clientWith(rules), await dump(), await subscribeTo('client-a1')];
+      expect(await end([stepOf('a')], { client })).toEqual(['Declined']);
+      expect(await dump()).toEqual(before);
+      await broker.publish('client-a1', 'later');
+      await expect.poll(() => published.length).toBeGreaterThan(0);
+      expect(published).toEqual([['client-a1', 'later']]);
+    },
+  );
 
-  test('is declined if the Redis account may not publish the result, and the step can still be finished later and is counted once', async () => {
+  test('a canvas step stays unfinished if the Redis account may not publish its result, and is counted once when it is finished later', async () => {
     const { broker, results, end, claim, poll } = await openRuns();
     expect(await end([stepOf('a')], { client: await clientWith(['~*', 'resetchannels']) })).toEqual(['Declined']);
     expect([await broker.exists('first-a', 'second-a'), await results.exists(keyOf('a'), 'client-a1')]).toEqual([0, 0]);
     expect([await claim('a'), await poll()]).toMatchObject(['Granted', { counts: { done: 1 } }]);
   });
 
-  test('is declined and changes nothing if Redis is far over `maxmemory`', async () => {
+  test('the Redis script that finishes a canvas step refuses the step and changes nothing if Redis is far over `maxmemory`', async () => {
     const { broker, end, dump } = await openRuns();
     const before = await dump();
     onTestFinished(async () => {
@@ -149,7 +155,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     expect(await dump()).toEqual(before);
   });
 
-  test('either sends all next messages or leaves all for a retry, at whichever write Redis runs out of memory', async () => {
+  test('the Redis script that finishes a canvas step sends either all next messages or none, at whichever write Redis runs out of memory', async () => {
     const verdicts = new Set<string>();
     for (let writes = 0; writes < 9; writes += 1) {
       const { broker, end, claim } = await openRuns();

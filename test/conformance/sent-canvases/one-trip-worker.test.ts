@@ -135,7 +135,7 @@ test('a worker sends no further steps of a chain once the operator takes the cha
   expect(await server.resultKeys().keys('*celery-task-meta-*')).toHaveLength(3);
 });
 
-test('a redelivered chain step runs once and continues its chain, and runs again only if it is resent as a dead letter', async () => {
+test('a chain step that is redelivered twice runs only once, but runs again when it is resent from the dead letters', async () => {
   const { worker, start, inputs, brokerKeys, untilIdle } = await openWorker();
   const run = await start(queuesOf(2));
   const redelivered = markLost((await brokerKeys.rpop('q')) ?? '', { isDeath: true }) ?? '';

@@ -42,7 +42,7 @@ describe.each([
 ])('the cache of task results in $name', ({ open }) => {
   const bounded = (bounds: Partial<CacheLimits> = {}): CacheStore => open({ ...defaultCacheLimits, ...bounds });
 
-  test('returns the latest entry of a key, whole, and none of another namespace', async () => {
+  test('returns the most recently stored entry for a key with all its fields, and no entry of another namespace', async () => {
     const store = bounded();
     const { ttlMs: _, ...kept } = entry('a', { result: '[NaN, 1.0]' as JsonText });
     await store.put([entry('a'), { ...kept, ttlMs: 8_760 * hour }]);
@@ -146,7 +146,7 @@ test('a large value shared by the cached results of a batch is kept until the la
   expect([...(await values.withoutEntry(['cache-batch-789'])).keys()]).toEqual(['cache-batch-789']);
 });
 
-test('cache entries written by Arpeggio 0.3.0 make a lookup by task name answer "unknown", and are deleted with their large values', async () => {
+test('while the result cache has entries from Arpeggio 0.3.0, a lookup by task name answers "unknown", and deleting their large values deletes those entries', async () => {
   const [store, client] = [onRedis(), redis.client()];
   const keys = cacheKeys('p:', `n${namespaces}`);
   await store.put([large('0', 5)]);

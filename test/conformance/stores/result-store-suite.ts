@@ -24,14 +24,14 @@ async function until(isTrue: () => boolean): Promise<void> {
 /** What every result store promises. */
 export function resultStoreSuite(name: string, open: () => Promise<ResultStore>): void {
   describe(name, () => {
-    test('returns the stored text, with numbers exactly as written', async () => {
+    test("the result store returns a result's text as it was stored, with numbers exactly as written", async () => {
       const store = await open();
       const id = newId();
       expect(await store.store([{ id, text: meta('SUCCESS', '1.0') }])).toEqual([true]);
       expect(await store.read([newId(), id])).toEqual([undefined, meta('SUCCESS', '1.0')]);
     });
 
-    test('accepts another result for a task after its SUCCESS result is deleted with `forget`', async () => {
+    test('the result store accepts another result for a task after its SUCCESS result is deleted with `forget`', async () => {
       const store = await open();
       const [id, other] = [newId(), newId()];
       await store.store([id, other].map((each) => ({ id: each, text: meta('SUCCESS', '1') })));
@@ -40,7 +40,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.store([{ id, text: meta('FAILURE', '2') }])).toEqual([true]);
     });
 
-    test('can make `forget` delete only results in a final state', async () => {
+    test("the result store's `forget` has an option to delete only results that are in a final state", async () => {
       const store = await open();
       const texts = [...['SUCCESS', 'FAILURE', 'REVOKED', 'PROGRESS'].map((status) => meta(status, '1')), 'unreadable'];
       const writes = texts.map((text) => ({ id: newId(), text }));
@@ -50,15 +50,18 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect((await store.read(ids)).filter((text) => text !== undefined)).toEqual([meta('PROGRESS', '1')]);
     });
 
-    test.each(['FAILURE', 'RETRY', 'STARTED', 'REVOKED'])('keeps a SUCCESS when %s is written later', async (later) => {
-      const store = await open();
-      const id = newId();
-      await store.store([{ id, text: meta('SUCCESS', '1') }]);
-      expect(await store.store([{ id, text: meta(later, '2') }])).toEqual([false]);
-      expect(await store.read([id])).toEqual([meta('SUCCESS', '1')]);
-    });
+    test.each(['FAILURE', 'RETRY', 'STARTED', 'REVOKED'])(
+      'the result store keeps a SUCCESS result when %s is written later',
+      async (later) => {
+        const store = await open();
+        const id = newId();
+        await store.store([{ id, text: meta('SUCCESS', '1') }]);
+        expect(await store.store([{ id, text: meta(later, '2') }])).toEqual([false]);
+        expect(await store.read([id])).toEqual([meta('SUCCESS', '1')]);
+      },
+    );
 
-    test('can make a write skip tasks whose stored result is already in a final state', async () => {
+    test('a write to the result store has an option to skip tasks whose stored result is already in a final state', async () => {
       const store = await open();
       const earlier = ['FAILURE', 'REVOKED', 'RETRY', 'FAILURE'].map((state) => ({
         id: newId(),
@@ -81,7 +84,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       ]);
     });
 
-    test("lets a conditional write replace a final state only if that state's sequence number is below the write's threshold", async () => {
+    test('a write to the result store that gives a sequence number does not replace a final result stored with that number or a higher one', async () => {
       const store = await open();
       const numbered = [9, 10, 11].map((number) => withEndNumber(meta('FAILURE', '1'), number));
       const lookAlike = meta('FAILURE', '{"a": 1, "arpeggio_end": 10}');
@@ -91,15 +94,18 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(await store.store(later)).toEqual([true, true, true, false, false]);
     });
 
-    test.each(['FAILURE', 'RETRY', 'STARTED', 'PROGRESS'])('lets a later write replace %s', async (earlier) => {
-      const store = await open();
-      const id = newId();
-      await store.store([{ id, text: meta(earlier, '"SUCCESS"') }]);
-      expect(await store.store([{ id, text: meta('SUCCESS', '2') }])).toEqual([true]);
-      expect(await store.read([id])).toEqual([meta('SUCCESS', '2')]);
-    });
+    test.each(['FAILURE', 'RETRY', 'STARTED', 'PROGRESS'])(
+      'the result store lets a later SUCCESS replace a stored %s state',
+      async (earlier) => {
+        const store = await open();
+        const id = newId();
+        await store.store([{ id, text: meta(earlier, '"SUCCESS"') }]);
+        expect(await store.store([{ id, text: meta('SUCCESS', '2') }])).toEqual([true]);
+        expect(await store.read([id])).toEqual([meta('SUCCESS', '2')]);
+      },
+    );
 
-    test('shows state and size without fetching the result', async () => {
+    test("the result store returns a result's state and size without fetching the whole result", async () => {
       const store = await open();
       const id = newId();
       const text = meta('FAILURE', JSON.stringify('ü'.repeat(10_000)));
@@ -110,7 +116,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(statusOf(glance!.head)).toBe('FAILURE');
     });
 
-    test('includes the last bytes of a result in its preview only if the result is large', async () => {
+    test("the result store's preview of a result includes the last bytes only if the result is large", async () => {
       const store = await open();
       const [small, large] = [newId(), newId()];
       const text = meta('SUCCESS', JSON.stringify('x'.repeat(minBytesForTail)));
@@ -123,7 +129,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect(glances.map((glance) => glance?.tail)).toEqual([undefined, text.slice(-tailBytes)]);
     });
 
-    test('answers in order for more ids than fit into one call', async () => {
+    test('the result store returns results in the requested order, even for more ids than fit into one Redis call', async () => {
       const store = await open();
       const ids = Array.from({ length: 1_201 }, newId);
       await store.store(ids.map((id, index) => ({ id, text: meta('SUCCESS', String(index)) })));
@@ -134,7 +140,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       expect((await store.preview(ids)).every((glance) => statusOf(glance?.head ?? '') === 'SUCCESS')).toBe(true);
     });
 
-    test('notifies subscribers of new results of Workflow steps, and not of results of other tasks', async () => {
+    test('the result store notifies subscribers of new results of Workflow steps, but not of results of other tasks', async () => {
       const store = await open();
       const heard: [string, string][] = [];
       let ready = false;
@@ -152,7 +158,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       hearing.close();
     });
 
-    test('does not announce a write that was refused because of a SUCCESS', async () => {
+    test('the result store does not notify subscribers of a write that it refused because a SUCCESS was already stored', async () => {
       const store = await open();
       const [id, marker] = [newId(), newId()];
       await store.store([{ id, text: meta('SUCCESS', '1') }]);

@@ -55,7 +55,7 @@ describe("results under Celery's Redis keys", () => {
     { release: '5.4', key: 'ns:_celery-task-meta-' },
     { release: '5.2', key: 'celery-task-meta-' },
   ])(
-    'are also read under the key prefix format of Celery $release, which is subscribed to once such a result is found',
+    'are also found under the key format of Celery $release, and later results in that format reach subscribers',
     async ({ key }) => {
       const own = client();
       const store = new RedisResultStore({ client: own, openSubscriber: client, prefix: 'ns:' });

@@ -50,7 +50,7 @@ export function runHistorySuite(
   add: (namespaceUid: string, run: Ended) => Promise<unknown>,
   open: (namespaceUid: string) => HistoryStore,
 ): void {
-  test('lists the latest run first, page by page, and each run once', async () => {
+  test('the history of workflow runs lists the latest run first, page by page, and each run once', async () => {
     const runs = ['a', 'b', 'c', 'd', 'e'].map((uid, at) => ({ uid, endedAtMs: 30 * day + Math.floor(at / 2) }));
     for (const run of runs) await add('shop', run);
     const inOrder = runs.toSorted(latestFirst).map(({ uid }) => uid);
@@ -59,7 +59,7 @@ export function runHistorySuite(
     expect(await uidsIn(open('other'))).toEqual([]);
   });
 
-  test('finds the runs of one workflow template behind pages of other runs', async () => {
+  test('the history of workflow runs can be paged through for one workflow template, skipping the runs of other templates', async () => {
     for (const [at, template] of ['score', 'train', 'train', 'score', 'train'].entries())
       await add('lab', { uid: `${at}`, endedAtMs: 40 * day + at, template });
     const first = await open('lab').pageAfter(undefined, 1, { source: 'score' });
@@ -67,7 +67,7 @@ export function runHistorySuite(
     expect([...first, ...next].map(({ uid }) => uid)).toEqual(['3', '0']);
   });
 
-  test('replaces a run that is recorded again', async () => {
+  test('the history of workflow runs replaces a run that is recorded again', async () => {
     for (const endedAtMs of [40 * day, 41 * day]) await add('mill', { uid: 'a', endedAtMs });
     const [run, ...others] = await open('mill').pageAfter(undefined, 10);
     expect([run?.endedAtMs, run?.summary.message, others.length]).toEqual([41 * day, '\u0000', 0]);

@@ -61,7 +61,7 @@ describe('the history of past workflow runs in Redis', () => {
   });
 
   test.each([false, true])(
-    'records the container images that a run used, unless the run is set to omit its values (omitted: %s)',
+    'records the container images that a run used, unless the run opts out of having its data recorded (opted out: %s)',
     async (omitsValues) => {
       const images = [{ pool: 'gpu', image: 'train:2', release: 'r', steps: [0] }];
       const store = {
@@ -172,7 +172,7 @@ describe('the count of past workflow runs that were lost before they were archiv
     expect([await pass('second', 'main'), await pass('second', 'main')]).toEqual([2, 2]);
   });
 
-  test('includes a run that was dropped for lack of room once, and no run that was archived through another connection', async () => {
+  test('rises by one for a run that was dropped for lack of room, and not for a run that was archived through another connection', async () => {
     const { add, pass, state } = await backlogIn('shared');
     await pass('first', 'main', 'other');
     await add('d');

@@ -91,7 +91,7 @@ test('the documentation of differences from Celery lists an example of every kno
 
 describe('a known canvas defect appears when Celery 5.7 runs the canvas alone, but not in a Workflow', () => {
   test.each(nativeDefects.map((defect, i) => ({ ...defect, i })))(
-    '$name: $example',
+    'Celery alone shows the defect $name, and the Workflow behaves correctly, for the canvas $example',
     ({ i, name, differences: own }) => {
       const { canvas, native, workflow } = examples[i]!;
       expect(defectsIn(canvas).map((each) => each.name)).toContain(name);

@@ -142,7 +142,7 @@ describe.each(celeryReleases)('an errback inside an unmodified Celery %s worker'
   const workflows = celeryWorkerFixture(redis, release, app);
 
   describe.concurrent('gets a real request object with the id, name, args and kwargs of the failed task', () => {
-    test.each(rows)('for $why', async (row) => {
+    test.each(rows)('when the errback is called for $why', async (row) => {
       const run = `errback-${rows.indexOf(row)}`;
       const running = await workflows().start(withRunName(row.spec, run));
       await change(workflows(), running, row, run);

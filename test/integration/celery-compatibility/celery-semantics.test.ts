@@ -44,7 +44,7 @@ describe.each(places)('a Workflow on %s with Celery %s', (place, release) => {
 
   describe.concurrent('follows the documented canvas semantics:', () => {
     test.each([...rows, ...failureRows(release)])(
-      '$row',
+      'the Workflow makes the expected task calls and ends with the expected result: $row',
       async ({ spec, result, failure, calls, states = {}, attempt }) => {
         const run = nextRun();
         const ended = await workflows().run(withRunName(spec, run));
