@@ -42,7 +42,7 @@ describe('when several operators divide the namespaces among themselves, a names
       want: 'X: constructor',
     },
   ])(
-    'is assigned so that the load stays even and linked namespaces stay together: it $why',
+    'is assigned to the least loaded operator, unless it must share an operator with other namespaces: it $why',
     ({ from, want, ...rest }) => {
       const demand = demandOf(rest);
       expect(textOf(assignNamespaces(sharesOf(from), demand.inUse, demand))).toBe(want);
@@ -50,7 +50,7 @@ describe('when several operators divide the namespaces among themselves, a names
   );
 });
 
-test('two groups of namespaces that now have to share an operator move to a single one, but only after the old operator has released them', () => {
+test('namespaces of two operators that must now share one operator are moved only after their old operator has released them', () => {
   const groups = [
     ['a', 'b'],
     ['c', 'd'],

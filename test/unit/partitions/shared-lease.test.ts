@@ -67,7 +67,7 @@ function openCluster(namespaces: readonly string[], busyNamespaces: readonly str
 
 const spreadMs = partitionTimes.rebalanceAfterMs + 3_000;
 
-test("a new namespace is assigned to an operator at once, without interrupting that operator's leadership", async () => {
+test('when operators divide the namespaces among themselves, a new namespace is assigned at once, and its operator stays the leader', async () => {
   const { start, tell } = openCluster(['a']);
   const only = await start('x');
   await tell('b', 'object');
@@ -148,7 +148,7 @@ test('an operator keeps working after somebody removes the assignment of namespa
   expect([only.has(), only.state.terms]).toEqual(['a', 2]);
 });
 
-test("an empty namespace is removed from the operators' shared Lease once its connections are closed, without interrupting leadership", async () => {
+test("a namespace without Arpeggio objects is removed from the operators' shared Lease only after its broker connections are closed", async () => {
   const { clock, seen, start, tell, place } = openCluster(['a', 'b', 'c']);
   const only = await start('x');
   seen.connected.add('c');

@@ -15,7 +15,7 @@ test.each([
   [{ retryFailed: 1 }, runOf('Failed', { retryFailed: 1 }), undefined],
   [{ promote: true }, runOf('Succeeded'), 'Workflow'],
 ])(
-  'the patch %j of a CanvasRun (a run stored only in Redis) asks the operator to cancel it, retry it or create its Workflow, unless already done',
+  'a run that is stored only in Redis can be cancelled, retried or given a Workflow object with a patch, which acts only once: %j',
   (spec, run, wish) => {
     expect(actionOfPatch({ spec }, run)).toEqual({ ok: true, value: wish });
   },
@@ -64,7 +64,7 @@ test.each([
   ['state=Succeeded', true],
   ['state=NoQueue', true],
 ])(
-  'listing CanvasRuns skips the runs whose workers send each next step themselves only if the selector cannot match them ("%s": %s)',
+  'a listing of runs skips reading those that workers run without the operator only if its selector cannot match them ("%s", skipped: %s)',
   (text, skipsWorkerDriven) => {
     const fields = parseSelector(text);
     expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { skipsWorkerDriven } });
@@ -78,7 +78,7 @@ test.each([
   ['text=facade', undefined],
   ['text=2027-01-01', undefined],
 ])(
-  'a search among runs whose workers send each next step themselves filters by run id only if the text looks like an id ("%s": %s)',
+  'a text search of runs that workers run without the operator filters by run id only if the text looks like an id ("%s", id: %s)',
   (text, workerDrivenWith) => {
     const fields = parseSelector(text);
     expect(canvasRunSelectionOf([], fields.ok ? fields.value : [])).toMatchObject({ value: { workerDrivenWith } });

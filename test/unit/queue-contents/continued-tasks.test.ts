@@ -6,7 +6,7 @@ test.each([
   ['cannot be opened', fail('Redis is away'), 503],
   ['is gone', undefined, 404],
 ])(
-  "listing a Workflow's tasks gives only a warning if its run %s, but fails if the request continues a page within that run",
+  "if a Workflow's run %s, listing its tasks gives a warning, but requesting the next page of those tasks fails",
   async (_, opened, code) => {
     const tasks = new WorkflowTasks({
       gateway: { list: () => Promise.resolve([]), mayShow: () => Promise.resolve(true) },

@@ -77,7 +77,7 @@ test.each([
   { labels: 'queue=other', fields: '', does: 'reads nothing' },
   { labels: '', fields: 'id=a', does: 'is refused' },
 ])(
-  'a list of waiting tasks is filtered by its label selector "$labels" and field selector "$fields" (the request $does)',
+  'label and field selectors filter the list of waiting tasks: with labels "$labels" and fields "$fields", the request $does',
   ({ labels, fields, does }) => {
     const [ofLabels = [], ofFields = []] = [labels, fields]
       .map(parseSelector)

@@ -13,7 +13,7 @@ const earlier = { metadata: { ...metadata, annotations: { 'arpeggio.dev/applied-
 const applied = (release: string, existing: object | undefined) =>
   withRelease(desired, release, existing as Deployment | undefined) as Deployment;
 
-test("an operator upgrade leaves a pool's pod template unchanged, and still recognizes which release of the pool the pods run", () => {
+test("an operator upgrade does not change a worker pool's pod template, or count as a new release of that pool", () => {
   const upgraded = applied('A', earlier);
   expect(upgraded.spec).toEqual(desired.spec);
   expect(releaseOfTemplate(upgraded, upgraded)).toBe('A');
@@ -25,7 +25,7 @@ test("pods of a pool's new release can be told from older pods, and a rollback r
   expect(applied('A', next).spec).toEqual(desired.spec);
 });
 
-test("a terminating pod with a pool's old template no longer holds up the rollout ten seconds after its deletion, however long its grace period", () => {
+test("a pool's rollout stops waiting for a terminating old pod ten seconds after the pod's deletion, however long its grace period", () => {
   const pod = { metadata: { deletionTimestamp: '1970-01-01T01:00:00Z', deletionGracePeriodSeconds: 3_600 } };
   const reflectors = { deployments: { get: () => earlier }, pods: { group: () => [pod] } } as unknown as Reflectors;
   const pool = { metadata: { ...metadata, uid: 'pool' }, spec: {} } as unknown as WorkerPool;

@@ -114,6 +114,9 @@ test.for<[string[], string | undefined]>([
   [['kubectl-arpeggio'], 'Create'],
   [['arpeggio-operator'], undefined],
   [['OpenAPI-Generator', 'kubectl-patch', 'kubectl-label'], undefined],
-])('the field managers of a Workflow tell whether it was applied or created (%j: %s)', ([managers, sender]) => {
-  expect(senderAmong(managers)).toBe(sender);
-});
+])(
+  "a Workflow's field managers show whether it was submitted with an apply (kubectl, Helm, GitOps) or with a create (%j: %s)",
+  ([managers, sender]) => {
+    expect(senderAmong(managers)).toBe(sender);
+  },
+);

@@ -179,7 +179,7 @@ describe('the Workflow CRD', () => {
       path: 'spec.retry',
       offers: ['maxRetries', 'backoff', 'maxBackoff', 'jitter', 'for', 'when', 'escalateTo', 'onLost'],
     },
-  ])('offers at $path exactly the fields that the operator reads there', ({ path, offers }) => {
+  ])('declares exactly the expected fields at $path', ({ path, offers }) => {
     expect(fieldNames(schemaAt('Workflow', path))).toEqual(offers);
   });
 

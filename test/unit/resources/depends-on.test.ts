@@ -108,7 +108,7 @@ test('a path of 10,000 tasks linked by `dependsOn` can be planned, and a cycle o
   expect(problemsOf({ group: [...group, step('n10000', 'n0')] })).toContain('n19 → 9981 more → n0;');
 });
 
-test('with `dependsOn`, a result is kept only if another task receives it, and the operator reads it only to run a `map` over it', () => {
+test("with `dependsOn`, a task's result is stored only if another step takes it as input", () => {
   const header = [step('a'), step('b'), step('c'), { ...step('d', 'a'), immutable: true }];
   const maps = [['b'], ['b', 'c']].map((dependsOn) => ({ dependsOn, map: { task: 't' } }));
   const plan = planned({ chord: { header: [...header, ...maps], body: { task: 't', immutable: true } } });

@@ -249,7 +249,7 @@ describe('a `map` step in a Workflow spec', () => {
     expect(problemsOf({ map })).toContain(says);
   });
 
-  test("adds the tasks that it is certain to create to the Workflow's total, which is rejected above 250,000", () => {
+  test("is rejected if its tasks bring the Workflow's total above 250,000", () => {
     const each = { chain: [{ task: 'a' }, { task: 'b' }] };
     expect(problemsOf({ map: { range: 80_000, each } })).toBe('none');
     expect(problemsOf({ map: { range: 90_000, each } })).toBe(

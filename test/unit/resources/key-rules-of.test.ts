@@ -8,7 +8,7 @@ const storedText = (spec: KeyedSpec) => {
   return rules && encodeKeyRules(rules);
 };
 
-test('the `perKey` and `unique` settings of a TaskQueue are stored exactly as in version 0.4.0 while newer options are off', () => {
+test("a TaskQueue's `perKey` and `unique` settings keep the storage format of version 0.4.0 unless they use options that were added later", () => {
   const perKey = { key: 'kwargs.tenant', maxInFlight: 1 };
   const entry = { task: 'a', key: 'args[0]', keep: 'Last', debounce: '1s' } as const;
   const released =
@@ -25,7 +25,7 @@ test.each([
   { text: 'kwargs.a|b', key: ['kwargs', 'a|b'], fallbackKeys: undefined },
   { text: 'kwargs.a|tasks', key: ['kwargs', 'a|tasks'], fallbackKeys: undefined },
 ])(
-  "the key expression $text is parsed into the same paths in a TaskQueue's `perKey` and `unique`",
+  "the expression $text selects the same fields of a task's message in a TaskQueue's `perKey.key` and `unique[].key`",
   ({ text, key, fallbackKeys }) => {
     const rules = keyRulesOf({ perKey: perKeySchema.parse({ key: text }), unique: [{ task: 'a', key: text }] });
     expect([rules?.key, rules?.fallbackKeys]).toEqual([key, fallbackKeys]);

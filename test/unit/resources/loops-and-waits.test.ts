@@ -59,7 +59,7 @@ test.each([
   { range: 400, each: { repeat: { ...repeat, maxTimes: 360 } } },
   { range: 20_000, each: { chain: [task, task, task], retry: { maxRetries: 3 } } },
 ])(
-  "a `map` of $range loops is valid, because their possible iterations do not count towards the limit on a workflow's size",
+  "a `map` with $range items that each loop or retry is valid, because repetitions do not count towards a Workflow's size limit",
   (map) => {
     expect(parseWorkflowSpec({ map }).ok).toBe(true);
   },

@@ -78,7 +78,7 @@ describe('the step names inside a WorkflowTemplate that a Workflow step uses', (
   };
   const templates = { 'my-t': taking('object', named, { default: {} }) };
 
-  test('get a prefix, so that a reference passed in as a parameter still means the outer step of the same name', () => {
+  test('get a prefix, so that they do not clash with the same step names in the Workflow', () => {
     const spec = { chain: [{ name: 'x', task: 'o' }, step('my-t', { v: { $result: 'x' } })] };
     expect(running(spec, templates).chain?.[1]?.chain?.[0]?.group).toEqual([
       { name: 'my_t__x', task: 'a' },
@@ -107,7 +107,7 @@ describe('the step names inside a WorkflowTemplate that a Workflow step uses', (
     expect(names?.[5]).toMatch(/^_[0-9a-f]{8}_n+__my_t__x$/);
   });
 
-  test("are also prefixed in `until` conditions, and the signal that a `wait` step awaits is prefixed with the template's path", () => {
+  test("are also prefixed in a loop's `until` condition, as are the names of the signals that `wait` steps wait for", () => {
     const repeat = { body: { name: 'x', wait: 'ok' }, until: 'steps.x.result', maxTimes: 2 };
     const chain = [step('outer'), step('outer', {}, { name: 'second' })];
     const text = stringifyJson(running({ chain }, { outer: { chain: [step('ask-me')] }, 'ask-me': { repeat } }));

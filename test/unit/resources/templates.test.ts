@@ -70,7 +70,7 @@ describe('the value of a WorkflowTemplate parameter', () => {
     );
   });
 
-  test('that is long and used in many places is refused before it is copied', () => {
+  test('is refused if substituting it everywhere would make the Workflow larger than the Kubernetes size limit', () => {
     const group = Array.from({ length: 5_000 }, () => ({ task: 'a', args: [use('v')] }));
     const spec = { parameters: [{ name: 'v', type: 'string' }], group };
     expect(said(resolve(spec, { v: 'x'.repeat(1_000_000) }))).toContain('Workflow larger than the Kubernetes limit');
@@ -148,13 +148,13 @@ describe('a Workflow made from a WorkflowTemplate', () => {
   const template = { ...passing({ type: 'integer' }), deadline: '1h', ttlAfterFinished: '1h' };
   const made = specOf(template, { v: 1 }, { deadline: '5m' });
 
-  test('keeps its own fields and inherits the others, and removing the inherited fields gives back the original spec', () => {
+  test('keeps the fields that it sets itself, and inherits the other fields from the template', () => {
     expect(made).toMatchObject({ task: 'a', deadline: '5m', ttlAfterFinished: '1h' });
     expect(made.template?.resolved).toMatchObject({ generation: 7, fields: ['args', 'task', 'ttlAfterFinished'] });
     expect(withoutTemplateCopy(made)).toEqual({ deadline: '5m', template: { name: 't', parameters: { v: 1 } } });
   });
 
-  test('is refused if it is copied with other parameter values, since its steps still have the old ones', () => {
+  test("is refused if its parameter values are changed after the template's steps were copied into it", () => {
     const copy = { ...made, template: { ...made.template, parameters: { v: 2 } } };
     expect(said(parseWorkflowSpec(copy))).toContain('remove template.resolved and args, task, ttlAfterFinished');
   });
@@ -164,7 +164,7 @@ describe('a Workflow made from a WorkflowTemplate', () => {
     expect(said(parseWorkflowSpec(JSON.parse(stringifyJson(spec))))).toBe('');
   });
 
-  test('may retry the whole run', () => {
+  test('may set its own `retry` policy for the whole run', () => {
     expect(specOf({ chain: [] }, {}, { retry: { maxRetries: 2 } }).retry).toEqual({ maxRetries: 2 });
   });
 

@@ -76,7 +76,7 @@ describe('a task is routed', () => {
       want: 'b',
     },
   ])(
-    'by its explicit queue, else by the most specific route, else by default, if any queue fits: it goes $why',
+    "according to its own `queue` option, the queues' routes and the default queue, in that order: it goes $why",
     ({ queues, wish, want }) => {
       const found = resolveQueue(buildRouteTable(queues), { task: 'x', ...wish });
       expect(found.ok ? found.value.name : found.error.reason).toBe(want);

@@ -35,6 +35,6 @@ test.each([
   { why: 'no pool serves the queue', crews: [], forMs: long, want: 'Nowhere' },
   { why: 'no record of which worker refused', crews: [crew('a', '1')], forMs: long, want: 'Elsewhere' },
 ])(
-  'when a worker does not have a task registered, the operator assumes that others can run it only if they may have different code: $why',
+  'after a worker reports a task as unregistered, the operator expects other workers to know it only if their code may differ: $why',
   ({ crews, forMs, want }) => expect(taskAvailabilityOf(crews, forMs)).toBe(want),
 );

@@ -111,7 +111,7 @@ describe('the adaptive autoscaling policy of a worker pool', () => {
     expect(live([...first, ...tasks(100, 130, 1)], { seconds: 600 }).pool.podStarts).toBe(1);
   });
 
-  test('starts pods only once for a large one-off backlog, and does not keep them afterwards', () => {
+  test('scales up for a large one-off backlog without repeatedly stopping and starting pods, and scales down afterwards', () => {
     const { pool, sizes, peak } = live([...first, ...tasks(2_000, 130, 1)], { seconds: 900 });
     expect(peak(130, 135)).toBeGreaterThan(10);
     expect(pool.podStarts).toBeLessThanOrEqual(peak(130) + 1);
@@ -204,7 +204,7 @@ describe('the adaptive autoscaling policy of a worker pool', () => {
     expect(peak(1_530)).toBe(0);
   });
 
-  test('reports that tasks are too rare to meet the target wait time, and then keeps an idle pod only as long as a pod takes to start', () => {
+  test('reports in the status when tasks are too rare to justify the idle pod that the target wait time would need', () => {
     const { sizes, statuses } = live(tasks(5, 0, 5, 2_400), { seconds: 10_000 });
     expect(statuses[9_610]?.obstacle).toContain('starting from zero, and a pod takes 120s to start');
     expect(sizes[9_600 + 125 + 125]).toBe(0);
@@ -279,7 +279,7 @@ describe('the adaptive autoscaling policy of a worker pool', () => {
     expect([sizes[2_699], peak(2_700)]).toEqual([0, 0]);
   });
 
-  test("keeps no more capacity than tasks can use under the limits of the pool's queues", () => {
+  test("keeps no more pods for expected load than the limits of the pool's queues let tasks use", () => {
     expect(live(steady(1_500, 0.15), { seconds: 1_500 }).peak(1_000)).toBeGreaterThan(2);
     const { verdicts } = live(steady(1_500, 0.15), { seconds: 1_500, facts: () => ({ usableSlots: 2 }) });
     expect(verdicts.filter(({ reason, replicas }) => reason === 'ExpectedLoad' && replicas > 2)).toEqual([]);
@@ -290,7 +290,7 @@ describe('the adaptive autoscaling policy of a worker pool', () => {
     expect(live([...first, ...tasks(8, 130, 1)], { seconds: 131, facts }).sizes.at(-1)).toBe(8);
   });
 
-  test('adds a pod to make up for a pod that runs only a single task, because that task may have killed a worker', () => {
+  test('adds a pod while another pod is reserved for one task that is suspected of killing a worker', () => {
     const facts = (second: number) => ({ closedSlots: second >= 130 ? 1 : 0 });
     expect(live([...first, ...tasks(3, 130, 1)], { seconds: 131, facts }).sizes.at(-1)).toBe(2);
   });
@@ -320,7 +320,7 @@ describe('when another pool waits for its device (such as a GPU), a pool with ad
   });
 });
 
-test('adaptive autoscaling takes the task duration from the latest worker report, and repeating a decision does not change that estimate', () => {
+test('adaptive autoscaling estimates the task duration from the latest worker report, and does not count the same report twice', () => {
   const limits = { kind: 'Auto', minReplicas: 0, maxReplicas: 9, scaleDownDelayMs: 60_000 } as const;
   const demand = { waiting: 3, held: 0, inFlight: 2 };
   const pods = { readyPods: 2, startingForMs: [], startMs: 40_000 };

@@ -114,19 +114,22 @@ describe("the number of a pool's pods under the default autoscaling policy", () 
       want: { replicas: 0, reason: 'NoDemand' },
     },
     { why: 'goes down at once where somebody else lowered it', asked: 6, want: { replicas: 0 } },
-  ])('restarts its scale-down delay only when somebody else adds replicas: it $why', ({ asked, want }) => {
-    const seen = { demand: demand(0), replicas: 4, asked };
-    const verdict = decideReplicas(spec, seen, [{ wanted: 0, untilMs: now - 1 }], now);
-    expect(verdict).toMatchObject(want);
-    // Once: what was kept for the delay goes after it, though it is still more than was ever wanted.
-    const later = decideReplicas(
-      spec,
-      { ...seen, asked: verdict.replicas, replicas: verdict.replicas },
-      verdict.history,
-      now + 60_000,
-    );
-    expect(later.replicas).toBe(0);
-  });
+  ])(
+    'is held for a new scale-down delay only if somebody other than the autoscaler raised it: it $why',
+    ({ asked, want }) => {
+      const seen = { demand: demand(0), replicas: 4, asked };
+      const verdict = decideReplicas(spec, seen, [{ wanted: 0, untilMs: now - 1 }], now);
+      expect(verdict).toMatchObject(want);
+      // Once: what was kept for the delay goes after it, though it is still more than was ever wanted.
+      const later = decideReplicas(
+        spec,
+        { ...seen, asked: verdict.replicas, replicas: verdict.replicas },
+        verdict.history,
+        now + 60_000,
+      );
+      expect(later.replicas).toBe(0);
+    },
+  );
 
   test('stays unchanged for a second after the work has ended, even if the spec sets the scale-down delay to zero', () => {
     const hasty = { ...spec, scaleDownDelayMs: 0 };

@@ -28,7 +28,7 @@ describe('when autoscaling divides the tasks of shared queues among worker pools
     expect(shares.get('b')).toEqual({ waiting: 2, held: 0, inFlight: 1 });
   });
 
-  test('of tasks on workers that belong to no known pool is counted only once', () => {
+  test('of tasks that run on workers outside any known pool is assigned to just one of the pools', () => {
     const pools = [aPool('a', 5, 'q'), aPool('b', 5, 'q')];
     const shares = divideDemand(pools, new Map([['q', aLoad(0, 0, { '': 3 })]]));
     expect(shares.get('a')?.inFlight).toBe(0);
@@ -55,7 +55,7 @@ describe('when autoscaling divides the tasks of shared queues among worker pools
     expect(shares.get('b')?.waiting).toBe(3);
   });
 
-  test('skips a pool that cannot start pods, although that pool keeps the pods that it has requested', () => {
+  test("goes to the next pool if the first pool cannot start pods, without cancelling the first pool's pending pods", () => {
     const stuck = { ...aPool('a', 10, 'q'), stuck: { running: 0, requested: 4 } };
     const shares = divideDemand([stuck, aPool('b', 3, 'q')], new Map([['q', aLoad(5, 1)]]));
     expect(shares.get('b')).toEqual({ waiting: 5, held: 1, inFlight: 0 });
@@ -69,7 +69,7 @@ describe('when autoscaling divides the tasks of shared queues among worker pools
     expect(shares.get('b')).toEqual({ waiting: 4, held: 0, inFlight: 0 });
   });
 
-  test('that exceeds all capacity goes to the last pool that can start pods, not to a later pool that cannot', () => {
+  test("in excess of all pools' capacity goes to the last pool that can still start pods", () => {
     const stuck = { ...aPool('b', 10, 'q'), stuck: { running: 1, requested: 1 } };
     const shares = divideDemand([aPool('a', 3, 'q'), stuck], new Map([['q', aLoad(9)]]));
     expect(shares.get('a')?.waiting).toBe(8);

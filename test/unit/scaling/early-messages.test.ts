@@ -22,7 +22,7 @@ test.each([
   { shares: { a: 0, b: 0.25 }, left: [0, 26], why: 'the pods for work sort as well' },
   { shares: { b: 0 }, left: [104, 1], why: 'a queue without a sample is work' },
 ])(
-  'autoscaling does not count messages with a distant eta as load, apart from one pod to process them (loads $left: $why)',
+  'messages with a distant eta make autoscaling start just one pod, to take them off their queues: $why (load per queue: $left)',
   ({ shares, left }) => {
     const load = { waiting: 100, held: 0, inFlight: new Map([['pool', 4]]) };
     const loads = withoutEarlyMessages(

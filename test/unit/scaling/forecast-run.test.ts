@@ -93,7 +93,7 @@ describe("in the forecast of a run's upcoming work, which lets pools start pods 
     expect(expected(cached, { load: [runs()] }, 5, { past: [usual], ...more })).toHaveLength(Number(isExpected));
   });
 
-  test('with `cache` is expected to run after a cache miss of the step before it, unless earlier runs had a cache hit in that situation', () => {
+  test('with `cache` is expected to run if the step before it had a cache miss, unless an earlier run still had a hit there', () => {
     const cached = { chain: [load, { ...prepare, cache }, { ...train, cache }] };
     const became = { load: [ended(30)], prepare: [runs()] };
     expect(expected(cached, became, 31, { past: [usual] })).toEqual(['1 at 90 History']);
@@ -101,7 +101,7 @@ describe("in the forecast of a run's upcoming work, which lets pools start pods 
     expect(expected(cached, { load: [runs()] }, 5, { past: [usual] })).toEqual([]);
   });
 
-  test('is not forecast from the duration of a task or map that was served entirely from the cache', () => {
+  test('is forecast without the durations of earlier steps whose results came entirely from the cache', () => {
     const steps = { chain: [{ map: { ...prepare, range: 2 } }, load, train] };
     const hit = (member: number): MemberState => ({ ...ended(1, member), cached: true });
     const timed = (became: Slots) => Object.keys(timesOf(steps, { ...became, train: [ended(500)] }));
@@ -187,14 +187,14 @@ describe("when a run's upcoming tasks are forecast from the step times of one ea
     },
   );
 
-  test('a step that follows a group of a thousand tasks is expected', () => {
+  test('the forecast includes a step that follows a group of a thousand tasks', () => {
     const spec = { chain: [{ group: Array.from({ length: 1_000 }, () => load) }, prepare, train] };
     const past = timesOf(spec, all);
     expect(Object.keys(past)).toHaveLength(3);
     expect(expected(spec, { load: [runs()] }, 5, { past: [past] })).toEqual(['1 at 90 History']);
   });
 
-  test('a step that follows thousands of tasks linked by `dependsOn` is expected', () => {
+  test('the forecast includes a step that follows thousands of tasks linked by `dependsOn`', () => {
     const row = Array.from({ length: 5_000 }, (_, at) => ({ ...prepare, name: `s${at}`, dependsOn: [`s${at + 1}`] }));
     const spec = { group: [{ ...train, dependsOn: ['s0'] }, ...row, { ...load, name: 's5000' }] };
     const past = [{ 2: { took: 1 }, 5_002: { took: 30 } }];

@@ -25,13 +25,13 @@ function decide(
 /** A pool that has had one pod and no work since the time 0. */
 const idle = memoryAfterApply(decide({}, [1, 0], 0), 1);
 
-test("a pool's scale-down delay counts from the last work that was seen, even if that reconcile failed to write", () => {
+test("a pool's scale-down delay counts from the last reconcile that saw tasks, even if that reconcile failed to update the Deployment", () => {
   const memory = memoryAfterApply(decide(decide(idle, [1, 1], 5_000).memory, [1, 0], 6_000), 1);
   expect(decide(memory, [1, 0], 15_999).replicas).toBe(1);
   expect(decide(memory, [1, 0], 16_000).replicas).toBe(0);
 });
 
-test("the autoscaler discards what it saw in a pool's first reconcile if that failed, because it may have seen too few pods", () => {
+test('a failed first reconcile that saw no pods does not make the autoscaler scale a pool down without the scale-down delay', () => {
   expect(decide(decide({}, [0, 0], 0).memory, [5, 0], 100).replicas).toBe(5);
 });
 
@@ -79,13 +79,13 @@ test.for<[string, number, Partial<SizeFacts>, object]>([
     { replicas: 1, waitsFor: 'BusyPods', recheckAtMs: 65_000 },
   ],
 ])(
-  "a pool's state can override the replica count that its number of tasks calls for: %s",
+  "in special situations, a pool's replica count does not follow its number of tasks: %s",
   ([, tasks, facts, expected]) => {
     expect(decide(idle, [1, tasks], 60_000, facts)).toMatchObject(expected);
   },
 );
 
-test('a pod that was just told to take tasks again is not removed because stale data still shows it as cordoned', () => {
+test('a pod that was just uncordoned (told to take tasks again) is not removed on the basis of stale data that shows it as cordoned', () => {
   const { memory, toUncordon } = decide(idle, [1, 1], 1_000, { workers: [cordoned] });
   const paused = { isPaused: true, workers: [cordoned] };
   expect(toUncordon).toEqual(['a']);

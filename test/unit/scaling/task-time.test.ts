@@ -48,7 +48,7 @@ describe("the autoscaler's estimate of the mean task duration", () => {
     expect(meanTaskMs(done)).toBe(13_000);
   });
 
-  test('uses the work that a worker did since its last report, or all its work if the worker has restarted', () => {
+  test('counts only the tasks that a worker has finished since its last report, or since it restarted', () => {
     expect(workSince(tasks(5, 100), tasks(7, 100))).toEqual(tasks(2, 100));
     expect(workSince(tasks(5, 100), tasks(1, 100))).toEqual(tasks(1, 100));
     expect(workSince(undefined, tasks(7, 100))).toEqual(tasks(7, 100));

@@ -100,7 +100,7 @@ describe('the runs that a CronWorkflow has missed', () => {
     expect([played.started, played.skips]).toEqual(wanted);
   });
 
-  test('are caught up only for the latest hundred with `missed: All`, and the next run waits while a hundred are running', () => {
+  test('are limited to the latest hundred with `missed: All`, and no further run starts while those hundred are running', () => {
     const played = new Played({ every: '1m', missed: 'All' }).at('02:30', '02:31');
     expect([played.started.length, played.started[0], played.skips]).toEqual([100, '00:51', { Missed: 20 }]);
     expect(played.schedule.status?.state).toBe('TooManyRunning');
@@ -137,7 +137,7 @@ describe('when a CronWorkflow is due while its previous run is still active', ()
 describe('the status of a CronWorkflow', () => {
   const stateOf = ({ schedule }: Played) => schedule.status?.state;
 
-  test('names the active run because of which scheduled runs are skipped, until that run has ended', () => {
+  test('names the still active run that causes scheduled runs to be skipped, until that run has ended', () => {
     const played = new Played({ overlap: 'Skip' }).at('01:00', '02:00', '03:00');
     const workflow = played.workflows[0]?.metadata.name ?? '';
     expect(played.schedule.status).toMatchObject({ state: 'Stuck', behind: { workflow, skipped: 2 } });
@@ -271,7 +271,7 @@ describe('among the Workflows that a CronWorkflow has created', () => {
     ]);
   });
 
-  test('a duplicate for the same scheduled time never starts and is deleted, but a copy under another name runs', () => {
+  test('a second Workflow for the same scheduled time is deleted without starting, but a copy under another name may run', () => {
     const { schedule, workflows } = new Played({}).at('01:00');
     const first = workflows[0]!;
     const second = { ...first, metadata: { ...first.metadata, uid: 'second' } };

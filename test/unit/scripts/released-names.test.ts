@@ -21,7 +21,7 @@ describe('the generated list of public names (such as CRD fields) that releases 
     expect(missingReleasedNames(new Map(), page)).toEqual(['--kept (Flags)', '--old (Flags)']);
   });
 
-  test("lists a step's field once, not at each nesting depth, and reports the removal of any field that it lists", () => {
+  test("lists a step's field once instead of at each nesting depth", () => {
     const fields = (...names: string[]) => new Map([['Fields', names]]);
     const all = fields('spec.task', 'spec.chain[]', 'spec.chain[].task', 'spec.chain[].name');
     const told = buildReleasedNamesPage(all, '');

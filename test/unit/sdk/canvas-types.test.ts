@@ -75,7 +75,7 @@ test('the TypeScript SDK infers the exact result types of chains, groups and map
   expect(Object.keys(app.tasks(tasks))).not.toContain('notATask');
 });
 
-test('an errback gets the failure before its own arguments', async () => {
+test('in the TypeScript SDK, an errback receives the failure as its first argument, before its own arguments', async () => {
   const failing = { ...tasks, add: () => Promise.reject(new RangeError('no')) };
   const run = await runWorkflow(chain(add.s(1, 2), add.s(3)).linkError(told.s('to ')), { tasks: failing });
   expect(run.callsOf('told').map(({ result }) => result)).toEqual(['to RangeError']);

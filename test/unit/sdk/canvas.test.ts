@@ -83,7 +83,7 @@ test.each([2, 30])(
   },
 );
 
-test('a canvas with `maxFailures`, `batch` or `maxParallel` is sent in a form that an older operator cannot run, so that it cannot ignore them', () => {
+test('the SDK sends a canvas with `maxFailures`, `batch` or `maxParallel` so that operators without these options reject it instead of ignoring them', () => {
   const facts = { canvasQueue: 'workflows', servesHighestFirst: false, nowMs: 0 };
   const sentAs = (canvas: object): unknown => {
     const sent = decodeTaskMessage(messageOf({ id: 'a', what: contentsOf(canvas, '').node, run: {} }, facts).text);

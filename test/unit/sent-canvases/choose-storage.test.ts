@@ -22,7 +22,7 @@ test.each([
   [{ workflowAfter: '10s', hasLimit: true, hasWorkflowQuota: false }, 'Workflow', true],
   [{ workflowAfter: '10s', hasLimit: true, isOffloaded: true }, 'PromotedAtStart', true],
 ] as const)(
-  'the operator chooses whether a canvas from a Celery client gets a Workflow object or stays only in Redis (%j: %s)',
+  'a canvas from a Celery client gets a Workflow object or stays only in Redis, depending on settings and quota (given %j: %s)',
   (facts, storage, usesQuota) => {
     expect(chooseStorage({ ...plain, ...facts })).toBe(storage);
     expect(usesWorkflowQuota(storage)).toBe(usesQuota);

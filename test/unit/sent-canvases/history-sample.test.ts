@@ -12,7 +12,7 @@ test.for([
   { rate: 125, kept: [100, 80, 80] },
   { rate: 5_000, kept: [100, 10, 10] },
 ])(
-  'the run history samples successful runs under load: at $rate a second, it records $kept in successive seconds',
+  'of $rate successful runs a second, the run history records only $kept in the first three seconds',
   ({ rate, kept }) => {
     const sample = new HistorySample();
     expect([1, 2, 3].map((second) => recorded(sample, second, rate))).toEqual(kept);

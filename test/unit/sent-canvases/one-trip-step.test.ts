@@ -6,7 +6,7 @@ const path = new URL('../../support/fixtures/one-trip-steps.json', import.meta.u
 const cases = JSON.parse(readFileSync(path, 'utf8')) as { title: string; facts: StepFacts; endsInOneTrip: boolean }[];
 
 test.each(cases)(
-  'a worker finishes a canvas step in a single Redis round trip only in simple cases ($title: $endsInOneTrip)',
+  'only simple canvas steps are finished by their worker in a single Redis round trip (case: $title, one round trip: $endsInOneTrip)',
   (each) => {
     expect(endsInOneTrip(each.facts)).toBe(each.endsInOneTrip);
   },

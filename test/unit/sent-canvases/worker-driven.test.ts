@@ -97,7 +97,7 @@ test.each([
   { pools: ['shop', 'TypeScript'], hasApp: false },
   { pools: ['TypeScript'], hasApp: false },
 ])(
-  "the operator records a Celery app for a queue only if all the queue's pools run that same app (pools $pools: $hasApp)",
+  'the operator treats a queue as belonging to one Celery app only if all its pools run that app (apps: $pools, one app: $hasApp)',
   ({ pools, hasApp }) => {
     const poolOf = (app: string) => ({
       metadata: { generation: 1 },
@@ -124,7 +124,7 @@ function end(message: TaskMessage, outcome: EndOutcome, verdict: ClaimVerdict) {
   return { claim: step?.claim.outcome, publish, stored: store.map(({ id }) => id) };
 }
 
-test("when workers send a canvas's next steps themselves, each step has its own ids, headers and options, and the last stores the result", () => {
+test("a worker that sends a chain's next step itself gives the message that step's own task id, headers and options", () => {
   const options = { task_id: 'given', priority: 3, shadow: 'nick', headers: { tenant: 't' }, countdown: 2 };
   const first = received(start(chain([a, withOptions('b', options)])).drafts[0]);
   const { publish, stored } = end(first, succeeded, 'Granted');
@@ -145,7 +145,7 @@ test.each<{ outcome: EndOutcome; verdict: ClaimVerdict; claim: StepOutcome; send
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Granted', claim: 'Stopped', sends: 0, stores: 1 },
   { outcome: { kind: 'Lost', message: 'gone' }, verdict: 'Unrecorded', claim: 'Stopped', sends: 0, stores: 3 },
 ])(
-  "a worker sends a chain's next step only after a success that nobody else has handled (outcome $outcome.kind, Redis replies $verdict)",
+  "a worker sends a chain's next step only if its task succeeded and no duplicate or operator got there first ($outcome.kind, $verdict)",
   ({ outcome, verdict, ...expected }) => {
     const { claim, publish, stored } = end(received(start(chain([a, b])).drafts[0]), outcome, verdict);
     expect({ claim, sends: publish.length, stores: stored.length }).toEqual(expected);
@@ -259,14 +259,14 @@ test.each<{ claims: Record<number, StepOutcome>; revoked?: string; verdict: stri
   { claims: {}, revoked: 'given', verdict: 'Ending' },
   { claims: { 1: 'Stopped' }, verdict: 'Continuing' },
 ])(
-  'the operator finishes, cancels, takes over or inspects a canvas that workers drive, depending on its ended and revoked tasks: $verdict',
+  "the operator's audit of a canvas that workers run themselves picks its action from the ended and revoked tasks (action: $verdict)",
   ({ claims, revoked, verdict }) => {
     const { record } = recordOf(chain([a, withOptions('b', { task_id: 'given' })]), claims);
     expect(auditRecord(record, { isRevoked: (id) => id === revoked, hasQueue: () => true })).toBe(verdict);
   },
 );
 
-test('a canvas that the operator took over from workers is not closed merely because a worker recorded its last success, unless it was cancelled', () => {
+test("once the operator has taken over a canvas from the workers, a worker's record of the last success does not by itself finish the run", () => {
   const { record } = recordOf(a, { 0: 'Succeeded' });
   const judge = (more: Partial<RunRecord>) =>
     auditRecord({ ...record, ...more }, { isRevoked: () => false, hasQueue: () => true });
@@ -280,7 +280,7 @@ test("after the operator takes over a canvas from the workers, a task's `expires
   expect(readSlot(slots, 0)).toMatchObject({ state: 'Published', atTicks: ticksSince(0, 3_600_000) });
 });
 
-test('an operator at its capacity for runs still admits some runs from each queue, and all runs that are about to end', () => {
+test('an operator that has reached its capacity still accepts 100 runs from each queue, and every run that only has to be finished', () => {
   const capacity = new EngineCapacity({ runs: new Map() }, (more) => more <= 0);
   const admitted = (queue: string, dueAtMs = 0): number =>
     Array.from({ length: 150 }, (_, at) =>

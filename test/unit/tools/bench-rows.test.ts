@@ -131,7 +131,7 @@ describe('a benchmark target that is a ratio to competing task queues', () => {
     expect(table.replaceAll(/ +/g, ' ')).toContain('| 40 /s | 20 /s | 80 /s | 2× | ≥ 1× Celery | met |');
   });
 
-  it("keeps Celery's value and the ratio to Celery in the JSON fields `peer` and `ratio`", () => {
+  it("is written to JSON with Celery's value in the field `peer` and the ratio to Celery in `ratio`", () => {
     const json = figureJson({ row: 'r', figure: rate, ours: 20, peers: { Celery: 2, asynq: 10, BullMQ: 6 } });
     expect(json).toMatchObject({ ours: 20, peer: 2, ratio: 10, ratioToFastest: 2, target: 15, met: true });
   });

@@ -68,7 +68,7 @@ test.each(['podman', 'docker'] as const)(
   },
 );
 
-test('`deploy --load-image` prefers an image name that Kubernetes resolves to the requested name, and then gives no warning', async () => {
+test("`deploy --load-image` prefers an image's `docker.io/` name to its `localhost/` name, and then gives no warning", async () => {
   const name = 'docker.io/library/shop:1';
   expect(await load('podman', { tags: ['localhost/shop:1', name] })).toEqual({ name, loaded: [name], warnings: [] });
 });

@@ -17,7 +17,7 @@ test.each([
   { worker: 'old.example/a/worker-gpu:7', stays: true },
   { worker: 'old.example/a/worker/gpu:7', stays: true },
 ])(
-  'an upgrade with `npm run deploy` keeps `workerImage` only if it is a custom image ($worker: $stays)',
+  'an upgrade with `npm run deploy` keeps `workerImage` only if it is a custom image (image: $worker, kept: $stays)',
   async ({ worker, stays }) => {
     const env = [{ name: 'ARPEGGIO_WORKER_IMAGE', value: worker }];
     const containers = [{ image: 'old.example/a/operator:0.3.0@sha256:2', env }];
@@ -32,7 +32,7 @@ test.each([
   ['r.example:5000/base:1', true],
   ['mirror.example/base:1', false],
 ])(
-  '`deploy --plain-http` logs in without TLS for a base image only if that is in the target registry (%s: %s)',
+  '`deploy --plain-http` also turns off TLS for the base image only if that image is in the target registry (%s, plain HTTP: %s)',
   (baseImage, plainHttp) => {
     const request = requestOf(`r.example:5000/a --plain-http --base-image ${baseImage}`);
     expect(baseOptionsOf(request)).toEqual({ baseImage, plainHttp });

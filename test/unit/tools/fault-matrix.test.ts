@@ -95,7 +95,7 @@ test.each<[what: string, pool: Change, control: Change, broken: string[]]>([
   },
 );
 
-test('the fault-injection tool measures recovery times from the end of the fault, and ignores its long-running task', () => {
+test('the fault-injection tool measures recovery time from the end of the fault, without waiting for a deliberately long task', () => {
   const tasks = [task({ doneAtMs: 131_000 }), task({ doneAtMs: 139_000 }), task({ kind: 'Long', doneAtMs: 200_000 })];
   expect(measure(observation({ tasks, resumedMs: 4_000 }))).toMatchObject({ resumedMs: 4_000, caughtUpMs: 9_000 });
 });

@@ -23,12 +23,16 @@ test('a seed for property tests that is not a number is rejected with advice', (
 describe('a property test without its own seed', () => {
   const used: number[] = [];
 
-  test("runs with the test run's seed first, and then with each of its saved seeds", alsoWithSeeds(42, -7), () => {
-    used.push(seedOfAProperty());
-    expect(used).toEqual([seedOfRun, 42, -7].slice(0, used.length));
-  });
+  test(
+    'runs with the default seed first, and then with each extra seed that it lists in `alsoWithSeeds`',
+    alsoWithSeeds(42, -7),
+    () => {
+      used.push(seedOfAProperty());
+      expect(used).toEqual([seedOfRun, 42, -7].slice(0, used.length));
+    },
+  );
 
-  test("uses the test run's seed, even after a test with saved seeds", () => {
+  test('uses the default seed, even if the test before it ran with extra seeds', () => {
     expect(used).toHaveLength(3);
     expect(seedOfAProperty()).toBe(seedOfRun);
   });

@@ -43,7 +43,7 @@ test.each([
   expect(parseTrace(content, 'a.csv')).toEqual([{ arrivalMs: 1_500, durationMs: 20_000 }]);
 });
 
-test('in the autoscaling simulator, a pod is charged from its creation until its removal, and a busy pod stays until its task has ended', () => {
+test("the autoscaling simulator counts pod time from a pod's creation until its removal, which waits for the pod's running task", () => {
   const trace = parseTrace('\uFEFFarrival_s,duration_s\r\n0,100\r\n0,5\r\n0,5\r\n', 'a.csv');
   const { podMs, waitsMs } = runPool({ ...shape, trace }, (pool, nowMs) => {
     pool.resize(nowMs === 0 ? 2 : 0);

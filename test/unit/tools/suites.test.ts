@@ -28,7 +28,7 @@ const selected = (...words: string[]): string[] => select(requestOf(words)).file
 const commandsOfCi = [...read('.ci/run').matchAll(/^run (npm test.*?)(?: --)? "\$@"$/gm)].map(([, text = '']) => text);
 const wordsOfCi = commandsOfCi.map((command) => command.split(' ').slice(3));
 
-test("the two test commands in CI, the first of which is the README's, together run every test suite exactly once", () => {
+test("CI's two test commands together run every test suite exactly once", () => {
   expect(commandsOfCi[0]).toBe(/^(npm test.*?) +#/m.exec(read('README.md'))?.[1]);
   const parts = wordsOfCi.map((words) => select(requestOf(words)));
   expect(parts.flatMap(({ suites }) => planned(suites).flat(2)).toSorted()).toEqual(SUITES.toSorted());

@@ -256,7 +256,7 @@ describe.each(rows)('when a queue has a backlog and $is', ({ cause, says, comman
     expect(JSON.stringify(own.status)).not.toContain('example.com');
   });
 
-  test("the dashboard, the alerts and the pool's explanation agree with `kubectl arpeggio why`, and advise no capacity that would not help", () => {
+  test("the dashboard, the alerts and the Workflow's explanation give the same cause as `kubectl arpeggio why` gives for the queue", () => {
     const run = workflow('Running', '', { steps: [{ id: 1, path: 'spec', queue: 'gpu', state: 'Queued' }] });
     const found = findTroubles(seen);
     const all = [why, whyPool(serving, seen), whyWorkflow(run, seen), ...found.map((each) => each.why)];

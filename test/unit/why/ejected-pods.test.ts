@@ -43,7 +43,7 @@ test('the error message for which a pod was taken out of service appears in no E
   expect(JSON.stringify(report(['a'], [], { showResults: false }).shown)).not.toContain('secret');
 });
 
-test('a new leader does not repeat the Event for a pod taken out of service, and forgets a deleted pod after a day', () => {
+test('a new leader does not emit a second Event for a pod that was already taken out of service for failing tasks', () => {
   const { shown } = report(['a']);
   expect(report(['a'], shown).events).toEqual([]);
   expect(report([], shown).shown).toMatchObject([{ state: 'Deleted' }]);

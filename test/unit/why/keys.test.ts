@@ -51,7 +51,7 @@ describe('the cause that `kubectl arpeggio why` gives for waiting tasks in a que
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
   });
 
-  test('is that workers of version 0.4.0 are too old only if the queue uses options that were added later', () => {
+  test('is that version 0.4.0 workers are too old only if the queue uses a newer option, such as `strictOrder`', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const pools = [pool('big', { ...pods(0, 2), conditions, keyRulesVersion: 1 })];
     const [plain, strict] = [waits(0), waits(0, { perKey: { ...mutex.perKey, strictOrder: true } })];
@@ -59,7 +59,7 @@ describe('the cause that `kubectl arpeggio why` gives for waiting tasks in a que
     expect(whyQueue(strict, { queues: [strict], pools }).cause).toBe('PoolBroken');
   });
 
-  test('can be a pool whose workers are too old for `perKey`, and that pool is not blamed for other queues', () => {
+  test('can be a pool whose workers are too old for `perKey`, although that pool is not blamed for queues without `perKey`', () => {
     const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
     const old = pool('big', { ...pods(0, 2), conditions });
     const around = { queues: [waits(0)], pools: [old] };
@@ -125,7 +125,7 @@ describe('when `kubectl arpeggio why` explains a task that waits in a per-key qu
       'for the result of task y, into which it was merged as a duplicate',
     ],
   ])(
-    'the per-key rule that holds the task back is given as the cause, not the lack of pods: %o',
+    'the `perKey` or `unique` setting that holds the task back is given as the cause, not the lack of pods: %o',
     (facts, cause, words) => {
       const sentence = `index x waits in TaskQueue gpu ${words}`;
       expect(whyWaitingTask(parkedTask(facts), around, 'ml')).toMatchObject({ cause, sentence });

@@ -13,7 +13,7 @@ test.each([
   { namespaces: 'ml', seconds: 46.5, says: 'for namespace ml: the status of queues, pools and runs is 46s old' },
   { namespaces: 'a b c d e', seconds: 7_200, says: 'for namespaces a, b, c and 2 more: the status of' },
 ])(
-  'the operator is reported as missing only if its heartbeats are stale (namespaces $namespaces, $seconds s old)',
+  'the operator is reported as missing only if its heartbeat Leases are stale (namespaces: $namespaces, age: $seconds s)',
   ({ namespaces, seconds, says }) => {
     const heartbeats = namespaces.split(' ').map((namespace) => ({ metadata: { namespace }, spec }));
     const notice = describeMissingOperator(presencesOf(heartbeats, Date.parse(at) + seconds * 1_000));

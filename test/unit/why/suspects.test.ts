@@ -21,7 +21,7 @@ function explain(replicas: number, readyReplicas: number, waiting = 2) {
   return { ofPool: whyPool(pool, context), ofQueue: whyQueue(queue, context) };
 }
 
-test('`kubectl arpeggio why` advises more pods when a task suspected of killing a worker runs alone and blocks a pool at its maximum size', () => {
+test('`kubectl arpeggio why` advises raising `maxReplicas` when tasks wait because a pod is reserved for a task suspected of killing a worker', () => {
   const { ofPool, ofQueue } = explain(2, 2);
   expect(ofQueue.cause).toBe('SuspectRunsAlone');
   expect(ofQueue.command).toContain('"maxReplicas":4');
@@ -33,6 +33,6 @@ test('while another pod starts, `kubectl arpeggio why` still says that a task su
   expect(explain(2, 1).ofQueue.sentence).toMatch(/1 pod of WorkerPool work is starting; .* runs alone/);
 });
 
-test('even when no task waits, `kubectl arpeggio why` shows how much capacity is blocked by a task that runs alone because it may have killed a worker', () => {
+test('`kubectl arpeggio why` shows how many worker slots are blocked while a task suspected of killing a worker runs alone', () => {
   expect(explain(1, 1, 0).ofPool.sentence).toContain('1 of 8 slots busy, and 7 closed');
 });

@@ -141,7 +141,7 @@ describe('`kubectl arpeggio why` names every blocker, each with a suggested comm
     });
   });
 
-  test('for a CronWorkflow whose run only waits for approval: the command sends the signal, and does not cancel the run', () => {
+  test('for a CronWorkflow whose run waits for an approval signal: the suggested command sends that signal instead of cancelling the run', () => {
     const waitingFor = [{ signal: 'sign-off', step: 1, path: 'spec.chain[0]', since: at }];
     const run = workflow('WaitingForSignal', '', { state: 'WaitingForSignal', waitingFor });
     const { command } = whySchedule(stuck, { runs: [observedRunOf(run, {})] });

@@ -35,7 +35,7 @@ describe('the explanation that `kubectl arpeggio why` gives for a Workflow', () 
     );
   });
 
-  test('that waits in a namespace without any pool suggests a command, even if the status names the cause too', () => {
+  test('that waits in a namespace without any WorkerPool names that cause and suggests `kubectl arpeggio pools`', () => {
     const queues = [queue('gpu', { waiting: 1, conditions: [condition('Ready', 'True', 'NoWorkerPool')] })];
     const steps = [{ id: 1, path: 'spec', task: 'nap', state: 'Queued', queue: 'gpu' }];
     const message = '0 of 1 tasks done; waiting for a worker: no WorkerPool serves TaskQueue gpu';
@@ -117,7 +117,7 @@ describe('the explanation that `kubectl arpeggio why` gives for a Workflow', () 
     expect(whyWorkflow(workflow('NoQueue', message)).command).toContain('"metadata":{"name":"gpu"}');
   });
 
-  test('whose TaskQueue does not exist does not suggest creating it if no pool would serve it', () => {
+  test('suggests creating a missing TaskQueue only if a pool would serve that queue', () => {
     const run = workflow('NoQueue', 'spec: task load uses queue "gpu", but there is no TaskQueue of that name');
     const commandWith = (queue: string) =>
       whyWorkflow(run, { pools: [{ metadata: { name: 'a', namespace: 'ml' }, spec: { queues: [queue] } }] }).command;

@@ -27,7 +27,7 @@ test.each<[HealthVerdict, string[]]>([
   ['Wait', ['score', 'mail']],
   ['Restart', ['score', 'mail']],
 ])(
-  'a worker that keeps failing tasks stops taking one kind of task, all tasks or none, as its health check decides (%s: skips %j)',
+  'a worker that keeps failing tasks skips one task name, all tasks or none, as its health check decides (decision: %s, skipped: %j)',
   async (verdict, skipped) => {
     const { ejection } = ejectionWith(verdict);
     await ejection.start();
@@ -41,7 +41,7 @@ test.each<[HealthVerdict, HealthVerdict, number]>([
   ['Wait', 'Wait', 1],
   ['Wait', 'Skip:score', 1],
 ])(
-  'a failing worker requeues the messages that it holds when its health check tells it to stop (from %s to %s: %i times)',
+  'a failing worker requeues its prefetched messages when its health check tells it to stop taking tasks (%s, then %s; requeues: %i)',
   async (first, second, times) => {
     const { ejection, requeue } = ejectionWith(first, second);
     await ejection.start();

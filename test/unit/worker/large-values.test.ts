@@ -118,7 +118,7 @@ describe('a large task result that a worker has to write to an object store', ()
     { why: 'fails its task when the store stays unavailable', times: 99, isRefusal: false, want: 'Failed' },
     { why: 'fails its task soon when the store refuses it', times: 3, isRefusal: true, want: 'Failed' },
   ])(
-    'is retried for about five minutes if the store is down, but only briefly if it refuses: the write $why',
+    'is retried for about five minutes during a store outage, but for only seconds if the store rejects it: the write $why',
     async ({ times, isRefusal, want }) => {
       const { given, pausesMs } = worker(failing(times, isRefusal));
       const outcome = await given.store(messageOf('run'), { kind: 'Succeeded', resultText: large });

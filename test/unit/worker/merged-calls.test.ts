@@ -59,13 +59,19 @@ describe('when `unique` merges equal calls, the one call that runs', () => {
     ['TimeLimitExceeded', { kind: 'TimedOut', hardSeconds: 1 }],
     ['WorkerLostError', { kind: 'Lost', message: 'gone' }],
     ['PoisonMessage', { kind: 'Poisonous', deaths: 3, isTriedElsewhere: false }],
-  ])('shares its failure %s with its duplicates, which creates no second dead letter', async (type, outcome) => {
-    const merged = received('second', { [mergedHeader]: await reportOf(outcome) });
-    const { ended, deadLetter } = settle(merged.message, merged.outcome as EndOutcome, context);
-    const { resultText, traceback } = survivor(outcome).ended!;
-    expect(merged).toMatchObject({ mergedInto: 'first', outcome: { exception: { type } } });
-    expect([ended, deadLetter]).toMatchObject([{ id: 'second', status: 'FAILURE', resultText, traceback }, undefined]);
-  });
+  ])(
+    'passes its %s failure on to the duplicate calls, which fail without being dead-lettered themselves',
+    async (type, outcome) => {
+      const merged = received('second', { [mergedHeader]: await reportOf(outcome) });
+      const { ended, deadLetter } = settle(merged.message, merged.outcome as EndOutcome, context);
+      const { resultText, traceback } = survivor(outcome).ended!;
+      expect(merged).toMatchObject({ mergedInto: 'first', outcome: { exception: { type } } });
+      expect([ended, deadLetter]).toMatchObject([
+        { id: 'second', status: 'FAILURE', resultText, traceback },
+        undefined,
+      ]);
+    },
+  );
 
   test.each<[string, EndOutcome]>([
     ['is terminated', { kind: 'Revoked', reason: 'terminated' }],
@@ -92,14 +98,17 @@ describe('when `unique` merges equal calls, the one call that runs', () => {
   test.each([
     ['refuses', () => Promise.reject(new Error('no'))],
     ['never answers', () => new Promise<void>(() => undefined)],
-  ])('still ends if the broker %s when the outcome is reported for its duplicates', async (_name, endPrimary) => {
-    const { clock, warn, ports } = portsOf(endPrimary);
-    const reported = reportPrimaryEnd(survivor({ kind: 'Failed', ...boom }), ports);
-    await clock.pause(0);
-    await clock.advance(10_000);
-    await reported;
-    expect(warn).toHaveBeenCalledOnce();
-  });
+  ])(
+    'still finishes, with a warning, if the broker %s the request that passes its outcome to the duplicate calls',
+    async (_name, endPrimary) => {
+      const { clock, warn, ports } = portsOf(endPrimary);
+      const reported = reportPrimaryEnd(survivor({ kind: 'Failed', ...boom }), ports);
+      await clock.pause(0);
+      await clock.advance(10_000);
+      await reported;
+      expect(warn).toHaveBeenCalledOnce();
+    },
+  );
 
   test('keeps trying to report its outcome to its duplicates while Redis refuses writes for a minute, and then succeeds', async () => {
     let ends: PrimaryEnd[] | undefined = undefined;
@@ -125,7 +134,7 @@ describe('a duplicate call that `unique` has merged into another call', () => {
     ['large', large, undefined, Buffer.from('[1,2]')],
     ['binary', inBinary, { content, items: 2 }, Buffer.from(content)],
   ])(
-    "gets that call's %s result as a plain value, or as a copy in its own run's folder of the object store",
+    "receives the other call's %s result, either inline or copied into its own run's folder in the object store",
     async (_name, headers, binary, stored) => {
       const store = new MemoryValueStore();
       const values = new LargeValues({ ...portsOf(() => Promise.resolve()).ports, nowMs: () => 0, values: store });
@@ -142,7 +151,7 @@ describe('a duplicate call that `unique` has merged into another call', () => {
     },
   );
 
-  test('gets the numbers in the shared result unchanged, even after its worker was lost', () => {
+  test('receives numbers such as NaN, 1.0 and very large integers exactly as the other call returned them', () => {
     const report = '{"into": "first", "status": "SUCCESS", "result": [9007199254740993, NaN, 1.0]}';
     const { outcome } = received('second', {
       [mergedHeader]: report,

@@ -13,7 +13,7 @@ test.each([
   ['ends within a second', { mayRunAgain: false }, 0],
   ['waits for its retry', { mayRunAgain: true }, 1],
 ])(
-  'a worker that ran a deduplicated call keeps polling Redis about it only while it may run again (it %s, %j: %i polls)',
+  'a worker polls Redis about a `unique` call that it ran only while the call may run again: the call %s (%j, polls: %i)',
   async (_name, end, polls) => {
     const [clock, pollPrimary] = [new ManualClock(), vi.fn<() => unknown>(() => Promise.resolve({ status: 'Away' }))];
     let nowMs = 0;

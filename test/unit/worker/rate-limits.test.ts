@@ -119,7 +119,7 @@ describe('a task with a rate limit', () => {
     ]);
   });
 
-  test('counts against the limit from its eta on', async () => {
+  test('and an eta is throttled from its eta on, not from when it was received', async () => {
     const pool = new Pool();
     pool.work('a');
     await pool.send('limited', 2, 100);
@@ -127,7 +127,7 @@ describe('a task with a rate limit', () => {
     expect(pool.began).toEqual(['a limited0 100', 'a limited1 110']);
   });
 
-  test('has its waiting calls shared with workers that start later, and requeued when its worker stops', async () => {
+  test('that has many calls waiting shares them with workers that start later, and loses none when a worker stops', async () => {
     const pool = new Pool();
     const first = pool.work('a');
     await pool.send('limited', 9);

@@ -35,7 +35,7 @@ function secondsServed(): number {
   return seconds;
 }
 
-test('a worker replaces threads after uncaught errors at intervals that double up to ten minutes, and a minute without errors resets that', () => {
+test('the delay before a worker replaces a thread after an uncaught error doubles up to ten minutes, and resets after a minute without errors', () => {
   expect(Array.from({ length: 13 }, secondsServed)).toEqual([0, 1, 2, 4, 8, 16, 32, 64, 128, 256, 512, 600, 600]);
   const { fail, replace } = loadThread();
   vi.advanceTimersByTime(60_000);
@@ -53,7 +53,7 @@ test("an uncaught error that hits all of a worker's threads replaces them at onc
   expect(replacements).toMatchObject([{ count: 1, error: 'Error: connection lost' }]);
 });
 
-test('a worker thread with an uncaught error while loading is replaced only after the backoff, and not at all if it has exited', () => {
+test('a worker thread that throws an uncaught error while loading is replaced only after the backoff delay', () => {
   secondsServed();
   const [watch, replace] = [schedule.watch(), vi.fn(() => true)];
   watch.onError(error);
@@ -70,7 +70,7 @@ test.each([
   { cause: 'a slow load', loadMs: 20_000, drainedMs: 0 },
   { cause: 'a long drain', loadMs: 0, drainedMs: 20_000 },
 ])(
-  'a worker thread whose start was delayed by $cause runs for five times that delay before an uncaught error gets it replaced',
+  'a worker thread that started 20 s late because of $cause is not replaced for an uncaught error during its first 100 s',
   ({ loadMs, drainedMs }) => {
     secondsServed();
     const [watch, replace] = [schedule.watch(drainedMs), vi.fn(() => true)];
@@ -96,7 +96,7 @@ test('a worker thread that loaded slowly and had an uncaught error runs tasks fo
   expect(replace).toHaveBeenCalledOnce();
 });
 
-test('a worker reports repeated thread replacements as an error, from the second one until none has happened for 15 minutes', () => {
+test('a worker reports an error once uncaught errors have made it replace its threads twice, and clears that error after 15 quiet minutes', () => {
   const loads = new LoadTracker();
   let reported: string | undefined;
   loads.reportTo(({ startupError }) => (reported = startupError));

@@ -6,8 +6,10 @@ import { describe, expect, test } from 'vitest';
 const worker = new URL('../../../worker-image/', import.meta.url);
 
 describe('a stop signal to a worker', () => {
-  test.each(['SIGTERM', 'SIGINT'])('is remembered for code that only waits for it later: %s', (signal) => {
-    const program = `
+  test.each(['SIGTERM', 'SIGINT'])(
+    "is not lost if it arrives before the worker's code starts to wait for it: %s",
+    (signal) => {
+      const program = `
       const { stopSignal } = await import('${new URL('stop-signal.ts', worker).href}');
       const alive = setInterval(() => undefined, 1_000);
       process.once('${signal}', () => setImmediate(async () => {
@@ -15,9 +17,10 @@ describe('a stop signal to a worker', () => {
         clearInterval(alive);
       }));
       process.kill(process.pid, '${signal}');`;
-    const said = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
-    expect(said).toBe(`${signal}\n`);
-  });
+      const said = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' });
+      expect(said).toBe(`${signal}\n`);
+    },
+  );
 
   test('has a handler before any other module of the worker is loaded', () => {
     const [first] = /^import .*$/m.exec(readFileSync(fileURLToPath(new URL('main.ts', worker)), 'utf8')) ?? [];

@@ -100,7 +100,7 @@ test('only the tasks that kill their workers fail, and the other tasks that were
   for (const id of greedy) expect(pods.starts.get(id)!.length).toBeLessThanOrEqual(6);
 });
 
-test('a task that must run alone because its worker died goes to an idle worker, instead of waiting for a busy one', async () => {
+test('after its worker died, a task is rerun alone on an idle worker instead of waiting for a busy worker to become free', async () => {
   const pods = new Pods(2);
   await pods.send('good', 'hour', 3_600_000);
   pods.start('busy');

@@ -190,7 +190,7 @@ describe('when a worker takes a message for a task that it does not have registe
     ({ text, place, want }) => expect(triageMessage({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
   );
 
-  test('a message that is passed on to other workers is not marked as redelivered, and keeps the time when it was first passed on', () => {
+  test('the message that it passes on to other workers keeps the time of its first forwarding, and does not count as redelivered', () => {
     const once = passedOn(5_000);
     expect(markUnknownTask(once, now)).toBe(once);
     const received = triageMessage({ text: once.replace('"new"', '"known"') }, around);

@@ -23,7 +23,7 @@ function openTasks(answer: (requestedAtMs: number) => TaskLocationStatus['known'
   return { clock, tasks: new UnknownTasks({ locateTask: ask, log, nowMs: () => clock.nowMs }) };
 }
 
-test('a worker asks again whether other workers know an unregistered task for a message that arrived after its last question', async () => {
+test('a worker asks again whether other workers know an unregistered task when a new message for that task arrives', async () => {
   let heardAtMs = aheadMs;
   const { clock, tasks } = openTasks(() => ({ availability: 'Elsewhere', atMs: heardAtMs }));
   const [first, second] = [delivery('1'), delivery('2')];

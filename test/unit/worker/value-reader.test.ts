@@ -46,7 +46,7 @@ describe("when a task's argument is a list of references to stored results", () 
     expect(new Set(await reader.list([...given, ...structuredClone(given)])).size).toBe(6);
   });
 
-  test("the worker reads only a little ahead of a task that streams the list, and a missing item makes the task's loop throw", async () => {
+  test('the worker fetches only a few items ahead of a task that iterates over the list', async () => {
     const { reader, asked } = readerOf({ a: 1, b: 2, c: 3, d: 4 });
     const given = ['a', 'b', 'c', 'd', 'e'].map((url) => stored(url, { bytes: 8 * MIB }));
     const seen: string[] = [];

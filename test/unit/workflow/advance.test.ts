@@ -154,20 +154,20 @@ describe("the Redis script that updates a run's state", () => {
   });
 });
 
-describe('a run whose state Redis has lost is written back by the operator', () => {
+describe("when the operator writes back a run's state that Redis has lost", () => {
   const older = { ...head, rev: 3 };
 
   test.each([
     { over: 'nothing', found: undefined },
     { over: 'an older head', found: { ...stored, head: older } },
-  ])('and accepted by Redis if that has $over for the run', ({ found }) => {
+  ])('the write is accepted if Redis holds $over for the run', ({ found }) => {
     expect(restore(found, 7, { ...stored, fence: 7 })).toEqual({ answer: { ok: true, rev: 4 }, next: stored });
   });
 
   test.each([
     { why: 'the same head', found: stored, fence: 7, answer: { refusal: 'StaleRev', stored } },
     { why: 'a lower fence, of nothing', found: undefined, fence: 6, answer: { refusal: 'StaleFence', fence: 7 } },
-  ])('unless the write is outdated: $why', ({ found, fence, answer }) => {
+  ])('the write is rejected if its revision or fencing token is outdated: $why', ({ found, fence, answer }) => {
     expect(restore(found, 7, { ...stored, fence })).toEqual({ answer: { ok: false, ...answer } });
   });
 });

@@ -147,7 +147,7 @@ describe('the call that the operator builds for a workflow task', () => {
     expect(call(held(2_007))).toThrow(/return references.*administrator.*payloads\.maxListBytes/);
   });
 
-  test('that is an errback describes the first task that failed, with its arguments', () => {
+  test('describes the first failed task and its arguments if the called task is an errback', () => {
     const spec = { chain: [t('a'), { group: [t('b'), t('c', args), t('d')] }], linkError: [t('e', { args: ['own'] })] };
     const seen = view(spec, {
       a: '1.0',
@@ -244,7 +244,7 @@ describe('the Celery message that the operator sends for a workflow task', () =>
     });
   });
 
-  test('has no expiry if it wraps an errback for plain Celery workers, because that expiry would go unreported', () => {
+  test('has no expiry if it is the `celery.chord_unlock` wrapper of an errback, even if the errback sets `expires`', () => {
     const spec = { ...failing, linkError: [t('e', { expires: '5s' })] };
     expect(sent(view(spec, failed), 'e').expires).not.toBeNull();
     expect(sent(view(spec, failed), 'e', true).expires).toBeNull();
@@ -269,7 +269,7 @@ describe('the Celery message that the operator sends for a workflow task', () =>
     },
     { why: 'was revoked, while a copy of it may yet succeed', end: { state: 'Cancelled', kept: failure } },
   ] as const)(
-    'refers to a substitute FAILURE result, stored under a separate id, if it is the errback of a task that $why',
+    'points an errback to a FAILURE result that the operator stores on behalf of a task that $why',
     ({ end }) => {
       const message = sent(view(failing, { a: '1', b: end }), 'e', true);
       const id = message.prerequisite?.id ?? '';

@@ -47,7 +47,7 @@ test.for([
   },
 );
 
-test('a task that is rerun to recompute a lost result and clears `request.chain` does not stop steps that have already started', () => {
+test('clearing `request.chain` in a task that is being rerun does not stop later steps that have already started', () => {
   const spec = { chain: [{ task: 'stop' }, { group: [{ task: 'a' }] }] };
   expect(afterStop(aRunView(spec, { ...sent, a: [{ state: 'Running' }] }), ['chain']).records).toHaveLength(1);
 });

@@ -70,7 +70,7 @@ test.each([
   { of: 'a map', spec: { map: { ...escalated, range: 5 } }, base: 2 },
   { of: 'a group', spec: { group: members.map(() => escalated) }, base: 1 },
 ])(
-  'the ready tasks of $of are counted under the queue that their next attempt goes to, which may be `retry.escalateTo`',
+  'the ready tasks of $of are counted separately for their usual queue and for their retry queue, `retry.escalateTo`',
   ({ spec, base }) => {
     const ofCase = planOf(normalise(spec));
     const changes = members.map((each, at) => [base + at, { ...each, carried: false, atTicks: 0 }] as const);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DueTasks } from '#core/workflow/evaluate/due-tasks.ts';
 
-test('the operator lists at most a thousand ready tasks of a run for each destination, and only counts the rest', () => {
+test("the operator keeps at most a thousand of a run's ready tasks for each queue in its list to send, but counts them all", () => {
   const due = new DueTasks();
   for (let at = 0; at < 3_000; at += 1) due.add(at % 3 === 0 ? 7 : 9, at);
   expect(due.slots).toHaveLength(2_000);

@@ -28,7 +28,7 @@ test.each([
   },
 );
 
-test('the stored state of a `map` itself, of neighbouring steps and of an empty `map` is not attributed to any item of a map', () => {
+test('looking up which `map` item a stored task state belongs to finds no item for the map itself or for steps outside it', () => {
   expect([2, 6, 7, 9].map((step) => owningMap(maps, step))).toEqual([undefined, undefined, undefined, undefined]);
   expect(owningMap(maps, 5)?.map).toBe(2);
   const empty = new Map([[2, { base: 12, count: 0, width: 3 }]]);

@@ -21,7 +21,7 @@ describe('when a run stores a failure', () => {
     expect(kept.traceback.length).toBeLessThan(10_000);
   });
 
-  test('a truncated exception is still attributed to the worker, not to the operator', () => {
+  test('a truncated exception still shows whether it came from a worker or from the operator', () => {
     expect(isEngineFailure(decodeFailure(encodeFailure(ofWorker)))).toBe(false);
     expect(isEngineFailure(decodeFailure(encodeFailure(engineFailure('NotAList', long))))).toBe(true);
   });

@@ -71,7 +71,7 @@ describe('retrying a run with `retryFailed`', () => {
   );
 });
 
-describe('when a run is retried, a step with tolerated failures and cancelled tasks', () => {
+describe('when a run is retried, a group with `onFailure: Continue` that has failed and cancelled tasks', () => {
   const spec = { chain: [{ group: [t('a'), { group: [t('b'), t('c')], onFailure: 'Continue' }] }, t('d')] };
   const became = { a: [ok], b: [bad], c: [{ state: 'Cancelled' as const, kept: '{}' }] };
 

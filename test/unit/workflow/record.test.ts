@@ -52,7 +52,7 @@ describe('a ChordError stored under the task id of an errback, which plain Celer
     { why: 'is its success if Redis lost the record of its carrier', state: 'Waiting', want: 'Succeeded' },
     { why: 'is its failure if it was sent without a carrier', state: 'Published', want: 'Failed' },
   ] as const)(
-    "is recorded as the errback's failure only if the errback was sent without that wrapper task: it $why",
+    'means that the errback failed only if it was sent directly, without `celery.chord_unlock`: the error $why',
     ({ state, want }) => {
       const slots = withSlots(new Uint8Array(0), [[1, { ...at, state }]]);
       const seen = { step: 1, member: 0, attempt: at.attempt, seen: 'Failed', failure: chordError } as const;
@@ -250,7 +250,7 @@ test.each([
   { cancelled: 'Cancelled', cause: "ValueError('no')", want: 'Failed' },
   { cancelled: '', cause: "TaskRevokedError('terminated')", want: 'Failed' },
 ])(
-  'a task replaced by a chord ends as cancelled only if a member was revoked in a cancelled run ($cause: $want, run "$cancelled")',
+  'a task that replaced itself with a chord counts as cancelled only if cancelling the run revoked a chord member ($cause gives $want; cancellation: "$cancelled")',
   ({ cancelled, cause, want }) => {
     const exc = json(JSON.stringify({ exc_type: 'ChordError', exc_message: [`Dependency a raised ${cause}`] }));
     const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[1, at]]), cancelled } as Parameters<

@@ -160,7 +160,7 @@ describe("when Redis loses a run's state, recovery from the operator's memory", 
   });
 
   test.each([false, true])(
-    'starts no `finally` task before all other tasks have ended again (immutable: %s)',
+    'reruns a task whose result was lost before it starts the `finally` task again (immutable: %s)',
     (immutable) => {
       const run = new TestRun({ ...task('a'), finally: [task('f', { immutable })] });
       const namesInFlight = () => run.inFlight().map((at) => (run.plan.steps[at] as TaskStep).task);
@@ -271,7 +271,7 @@ describe("when Redis loses a run's state, a new operator that recovers it from t
   });
 });
 
-test('a run whose status has no checkpoint is recovered from an older Redis snapshot, under a retry number that was never used', () => {
+test('a run whose status has no checkpoint can still be recovered from an older Redis snapshot, and continues as a new retry', () => {
   const run = new TestRun(chain);
   run.end(0);
   const stored = run.stored();

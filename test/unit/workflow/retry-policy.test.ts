@@ -53,7 +53,7 @@ test.each(['ValueNotStored', 'ValueUnavailable'] as const)(
   },
 );
 
-test('a task that killed its worker is retried only by moving it to the other workers of `retry.escalateTo`', () => {
+test('a task that killed its worker is retried only if `retry.escalateTo` names a queue to retry it in', () => {
   const failure = {
     exc: encodeException(celeryException('PoisonMessage', describePoison({ deaths: 1, isTriedElsewhere: true }))),
     traceback: nullText,

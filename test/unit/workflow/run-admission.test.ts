@@ -27,7 +27,7 @@ test("a run that ends while still waiting for the operator's memory budget frees
   expect([ask('a1 a2 a3'), end('a2'), end('a1')]).toEqual(['a1', '', 'a3']);
 });
 
-test("a run's memory stays charged to the queue through which the operator admitted it, and so blocks no other queue", () => {
+test("a run's memory use counts against the operator's memory budget for the queue that first admitted it, not for any other queue", () => {
   const { runs, ask } = admission(10);
   ask('a1');
   runs.hold('a1', { queue: 'b', bytes: 10 });

@@ -75,7 +75,7 @@ describe('the 8-byte records in which a run stores the states of its tasks', () 
   });
 });
 
-test('a delay that is stored in clock ticks never ends early, and ends less than one tick late', () => {
+test("a delay that is rounded to the run's clock resolution never ends early, and is late by less than that resolution", () => {
   fc.assert(
     fc.property(fc.nat(100_000), fc.nat(10_000), (nowMs, waitMs) => {
       const nowTicks = Math.floor(nowMs / tickMs);

@@ -114,7 +114,7 @@ describe("the progress summary in a Workflow's status", () => {
     expect(summarise(identity, aRunView(spec, all), new Map())).not.toHaveProperty('failedHandler');
   });
 
-  test('shows a task that ended before the run was retried with the task id that it had then', () => {
+  test('keeps showing the original task id of a task that succeeded before the run was retried', () => {
     const view = aRunView(
       { chain: [{ task: 'a' }, { task: 'b' }] },
       { a: [{ ...ok, atTicks: 50 }], b: [{ state: 'Published', atTicks: 150 }] },

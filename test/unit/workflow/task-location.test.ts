@@ -42,7 +42,7 @@ describe("where a task runs (queue, pool and worker), as shown in the Workflow's
     expect(workerFieldsOf(name)).toEqual(is);
   });
 
-  test('includes the queue until the task succeeds, and the worker once that has reported the task', () => {
+  test('includes the queue only until the task succeeds, and the worker as soon as a worker has reported the task', () => {
     const chain = [{ task: 'a' }, { group: [{ task: 'b' }, { task: 'c' }] }];
     const workers = new Map([1, 3].map((slot) => [slot, { attempt: 0, worker: 'cpu@cpu-1-2' }]));
     const { steps } = shown({ chain }, { a: [{ state: 'Succeeded', kept: '1' }], b: [{ state: 'Running' }] }, workers);
