@@ -94,7 +94,7 @@ test.each(['user:secret@zq:777', 'zq:777'])(
   },
 );
 
-test('the error of a failed RabbitMQ connection omits the host if an @ in the URL means that the host may be part of a password', async () => {
+test('a RabbitMQ connection error omits the host if the URL has an extra @, because the parsed host may be part of the password', async () => {
   const server = createServer().listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');

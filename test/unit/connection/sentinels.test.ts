@@ -74,7 +74,7 @@ describe('a connection Secret that uses Redis Sentinel', () => {
     expect(JSON.stringify(parsed)).not.toContain('s3cret');
   });
 
-  test('flags Sentinel hosts that only a wildcard in `allowedHosts` permits, so that their IP addresses are checked before connecting', () => {
+  test('requires an IP address check before connecting to a Sentinel host that `allowedHosts` permits only through a wildcard', () => {
     const allowedHosts = ['a', '*'];
     const parsed = parseConnection(data, { allowedHosts });
     const [a, b] = hosts;

@@ -15,7 +15,7 @@ test.each([
   { error: reply('BUSYKEY Target key name already exists.'), is: false },
   { error: reply("OOM command not allowed when used memory > 'maxmemory'."), is: false },
 ])(
-  'a Redis error is classified as temporary only if it goes away without intervention (temporary: $is): $error.message',
+  'only Redis errors that go away without intervention are classified as temporary: temporary is $is for "$error.message"',
   ({ error, is }) => {
     expect(isTemporaryRefusal(error)).toBe(is);
   },

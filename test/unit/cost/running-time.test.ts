@@ -150,7 +150,7 @@ describe('in cost accounting, the time that tasks run', () => {
     ]);
   });
 
-  test('is counted for a lost task until its worker last reported it, and the remaining time counts as unknown', () => {
+  test("is counted for a lost task only up to its worker's last report, and the time after that is recorded as unknown", () => {
     const lost = attempt(runA, 0);
     const lab = new Lab().hear(0, lost);
     lab.fold(10, [lab.batch(10, [], { running: [lost] })]);
@@ -217,7 +217,7 @@ describe('in cost accounting, the idle time of a worker pod', () => {
     expect(lab.look(100).gpus).toEqual({ runs: 10, unclaimed: 75 });
   });
 
-  test('is charged to the workflow run whose upcoming task the pod is kept running for, even if that task is never sent', () => {
+  test("is charged to a workflow run if the pod is kept running for that run's next task, even if the task is never sent", () => {
     const lab = Object.assign(new Lab(), { holds: [{ run: runB, step: 3, task: 'train', sinceMs: at(-1) }] });
     lab.look(1).look(60).holds = [];
     expect(lab.look(90.5).end(100).gpus).toEqual({ runsIdle: 90, unclaimed: 10 });
@@ -231,7 +231,7 @@ describe("cost accounting records a worker pod's time as unknown", () => {
     expect(new Lab().look(2_000, mute).end(2_100, mute).gpus).toEqual({ unknown: 2_100 });
   });
 
-  test('for the period that a lost report of task starts and ends would have covered', () => {
+  test("if the worker's usage report for that period was lost", () => {
     const lab = new Lab().hear(10, attempt(runA, 0, 10));
     lab.batch(20, [attempt(runA, 10, 20)]);
     expect(lab.hear(30, attempt(runA, 25, 30)).end(35).gpus).toEqual({ runs: 15, unknown: 15, unclaimed: 5 });

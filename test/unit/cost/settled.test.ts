@@ -48,7 +48,7 @@ test("the cost in a finished Workflow's status is marked as final (`settled`) if
   expect(costs.statusCostOf(refused, {})).toBeUndefined();
 });
 
-test("a Workflow's cost is not marked as final (`settled`) while it runs again, or while its workers' last usage reports are outstanding", () => {
+test("a Workflow's cost is not marked as final (`settled`) while the Workflow is running or its workers' last usage reports are outstanding", () => {
   const { costs, begin, lastCost, chargeLast } = openCosts(false);
   const run = begin();
   expect(costs.statusCostOf({ ...run, status: { ...run.status, cost: { settled: true } } }, {})).toEqual({
@@ -64,7 +64,7 @@ test('when Workflows finish at a high rate, only the first 100 get an extra stat
   expect(openCosts().flood(300, 1_000)).toBe(300);
 });
 
-test('after a burst of Workflows that reported no cost, the operator still waits for the cost of a Workflow that differs from them or ends later', () => {
+test('the operator stops waiting for cost reports during a burst of Workflows that report none, but still waits for different or later Workflows', () => {
   const { flood, lastCost, pass } = openCosts();
   flood(200);
   expect(lastCost({}, { plan: other })).toEqual({ settled: false });
@@ -74,7 +74,7 @@ test('after a burst of Workflows that reported no cost, the operator still waits
   expect(lastCost()).toEqual({ settled: false });
 });
 
-test('if one Workflow of a burst does report a cost, its status is updated, and the operator waits for the cost of the following Workflows too', () => {
+test('the operator resumes waiting for the cost reports of finished Workflows as soon as one Workflow in a burst reports a cost', () => {
   const { costs, flood, chargeLast } = openCosts();
   flood(200);
   chargeLast();

@@ -60,7 +60,7 @@ test.each([
   ['Succeeded', 'PerItem'],
   ['Skipped', 'Skipped'],
 ])(
-  "the dashboard derives the state of the task that a map runs for each item from the map's own state: %s gives %s",
+  "the dashboard derives the state of the task inside a map from the map's state: a map that is %s shows its task as %s",
   (map, task) => {
     const graph = graphOf({ map: { range: 2, each: { chain: [{ task: 'files' }] } } });
     expect(elementStatusesOf(graph, { steps: [step('spec', map)] }).get('spec.map.each.chain[0]')?.state).toBe(task);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { storedLogHeading, describeMissingLog } from '#core/logs/log-captions.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 
-test("the dashboard does not say that a task has no stored log when it shows the logs of the task's other attempts", () => {
+test("if an attempt of a task has no stored log, the dashboard says that the logs shown are from the task's other attempts", () => {
   expect(describeMissingLog(0)).toMatch(/^no log of this attempt is kept/);
   expect(describeMissingLog(3)).toBe("the logs above are from the task's other attempts");
 });

@@ -4,7 +4,7 @@ import { Problem, type ProblemKind } from '../../../dashboard/page/connection/pr
 import { unloadedLists } from '../../../dashboard/page/rows/row-store.ts';
 import { describeEmptySearch, podsServing, searchLogs } from '../../../dashboard/page/workflow/logs/log-search.ts';
 
-test("if a task's pod is unknown, the dashboard searches the logs of the running pods of its queue, or else of its namespace", () => {
+test("if a task's pod is unknown, the dashboard searches the logs of the running worker pods that may serve the task's queue", () => {
   const pools = ['cpu', 'gpu'].map((name) => ({ namespace: 'ml', name, queues: [name] }) as unknown as PoolRow);
   const pod = (name: string, more = {}) =>
     ({ namespace: 'ml', name, pool: name.slice(0, 3), phase: 'Running', ...more }) as WorkerRow;

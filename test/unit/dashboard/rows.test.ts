@@ -123,7 +123,7 @@ test.each([
     says: ['could not send entry nightly: TypeError'],
   },
 ])(
-  "the dashboard lists a pool's Celery beat as a problem only if something is wrong with it: $sending.reason gives $says",
+  "the dashboard flags a pool's Celery beat only if it fails to send tasks: a beat with the reason $sending.reason has the warnings $says",
   ({ sending, paused, error, says }) => {
     const conditions = [
       { type: 'Ready', status: 'True' },

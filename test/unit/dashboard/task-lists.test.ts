@@ -30,7 +30,7 @@ describe("the dashboard's list of task attempts, merged from several namespaces"
     expect(mergeAttempts(items, [])).toEqual(ordered);
   });
 
-  test('ends at the last loaded attempt of a namespace that has more pages to load, so that the list has no gaps', () => {
+  test('omits attempts older than the last one loaded from a namespace that has more pages, so that the list has no gaps', () => {
     expect(mergeAttempts(items, ['a'])).toEqual(ordered.slice(0, -1));
   });
 });

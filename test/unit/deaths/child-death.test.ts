@@ -31,7 +31,7 @@ test.for([
   });
 });
 
-test('one OOM kill in a container is attributed to only one killed child process, and never to a task that started after the kill', () => {
+test("if a container's cgroup counts one OOM kill, only one of its killed child processes is reported as out of memory", () => {
   const { deaths, count } = cgroup();
   expect(deaths.watch()(null, 'SIGKILL').cause).toBe('signal 9 (SIGKILL)');
   const [crashed, exited, first, second] = [deaths.watch(), deaths.watch(), deaths.watch(), deaths.watch()];

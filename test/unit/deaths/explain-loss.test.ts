@@ -35,7 +35,7 @@ function knownFrom(knownAtMs: number): WorkerPorts {
 const alone = ['Died', 1] as const;
 const poisonous = { kind: 'Poisonous', deaths: 3 } as const;
 
-test('the error of a task that keeps killing its workers lists only the causes of those deaths at which the task was running alone', async () => {
+test('the error of a task that keeps killing its workers lists only the worker deaths during which no other task was running', async () => {
   const message = lostWith([alone, ['Stopped', 1], ['Died', 2], alone, alone]);
   expect(await explainLoss(message, poisonous, knownFrom(0))).toMatchObject({ cause: 'p.1, then p.4, then p.5' });
 });

@@ -13,7 +13,7 @@ test.each(Object.entries(ways))(
   },
 );
 
-test('the scan of the docs for install commands finds them in code blocks, lists and sentences, and ignores one that names nothing to install', () => {
+test('the docs test finds install commands in code blocks, lists and sentences, but ignores a command without a package to install', () => {
   const page = [
     'Run `brew install\narpeggio`, not `helm upgrade` or `pip install --user` or `npm install git+…`.',
     '1. Then:',

@@ -80,7 +80,7 @@ test.each([
   { why: 'kept a pod that was ending', sizes: '11 01 11', returns: 0 },
   { why: 'came back twice', sizes: '00 11 01 00 00 10 11 11 00 11', returns: 2 },
 ])(
-  'the endurance test counts how often a pool scaled to zero and back up: $returns times for a pool that $why',
+  'the endurance test counts how often a pool scaled to zero and back up: the count is $returns for a pool that $why',
   ({ sizes, returns }) => {
     const seen = sizes.split(' ').map(([wanted, running]) => ({ wanted: Number(wanted), running: Number(running) }));
     expect(returnsFromZero(seen)).toBe(returns);

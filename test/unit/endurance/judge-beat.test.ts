@@ -12,7 +12,7 @@ test.each([
   { rule: interval, times: [70, 90, 95, 115], missed: 0, faults: ['a run came 5.0 s after another'] },
   { rule: interval, times: [70], missed: 0, faults: ['nothing was sent for 105 s'] },
 ])(
-  'the endurance test detects skipped and duplicate Celery beat tasks: tasks sent at $times s, with $missed reported as missed, give the faults $faults',
+  'the endurance test detects skipped and duplicate Celery beat tasks: for tasks sent at $times s and $missed known misses, it reports $faults',
   ({ rule, times, missed, faults }) => {
     expect(checkEntry(rule, { times, from: 50, until: 175, shown: { sent: times.length, missed } })).toEqual(faults);
   },

@@ -47,7 +47,7 @@ describe("the endurance test's check of task executions", () => {
       explained: 0,
     },
   ])(
-    "accepts that a task ran twice only if its worker's death explains it: $explained repeats are accepted if the worker $why",
+    "accepts a repeated task only if its worker's death explains the repeat: it accepts $explained repeats if the worker $why",
     ({ lines, diedMs, explained }) => {
       const found = judged(workflow, [...lines, ...whole.slice(1)], { deaths: new Map([['p.1', diedMs]]) });
       expect([found.explained, found.faults.length]).toEqual([explained, 1 - explained]);
@@ -60,7 +60,7 @@ describe("the endurance test's check of task executions", () => {
     expect(judged(workflow, lines, { operatorDeaths: [5] }).faults).toHaveLength(1);
   });
 
-  test("accepts that a task in a Celery client's chord runs twice only if connections broke at that time", () => {
+  test("accepts that a task in a Celery client's chord runs twice only if a connection outage occurred while the task ran", () => {
     const chord: Canvas = { ...chain, kind: 'chord', steps: [stepOf('a'), stepOf('z'), stepOf('b')] };
     const lines = [...whole, 'began z p.1 0', 'ended z p.1 5', 'began a p.1 900', 'ended a p.1 910'];
     expect(judged(chord, lines, { outages: [{ fromMs: 1, toMs: 2 }] })).toMatchObject({ explained: 1, faults: [] });

@@ -37,7 +37,7 @@ describe("the endurance test's check of Workflow outcomes", () => {
     },
   );
 
-  test('counts the repeated task executions that a terminated pod explains', () => {
+  test('counts how many times a task ran again because its pod was terminated', () => {
     const marks = parseTaskLog(['began w/1 a', 'began w/1 a', 'began w/1 b', 'ended w/1 b', 'odd']);
     expect(checkOutcomes({ workflows: [healthy], marks, endedPods: new Set(['a']) }).explainedRuns).toBe(2);
   });

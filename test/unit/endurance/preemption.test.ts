@@ -6,7 +6,7 @@ const pod = (namespace: string, ...cpus: (string | undefined)[]) => ({
   spec: { containers: cpus.map((cpu) => ({ resources: { requests: cpu === undefined ? {} : { cpu } } })) },
 });
 
-test("the endurance test's preempting pod requests all CPU on a node that non-worker pods leave free, so that it evicts every worker", () => {
+test('to evict every worker from a node, the endurance test creates a pod that requests all CPU that non-worker pods leave free', () => {
   const pods = [
     pod('endurance', '10m'),
     pod('endurance', '10m'),

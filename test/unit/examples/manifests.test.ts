@@ -61,7 +61,7 @@ function celeryTasksIn(folder: string): ReadonlySet<string> {
 }
 
 describe('the example manifests', () => {
-  test('number more than 12, so that the checks on them have something to check', () =>
+  test('are more than 12 in number, so that the tests on them cannot pass on an empty list', () =>
     expect(all.length).toBeGreaterThan(12));
 
   test.each(all)('are valid as written: $name in $where', ({ where, manifest }) => {

@@ -31,7 +31,7 @@ function stored(id: string, outcome: EndOutcome) {
   return metasOf(id, outcome).map((meta) => [meta.id, meta.resultText, isResultCopy(encodeResultMeta(meta))]);
 }
 
-test("a worker stores a workflow task's result under both the Celery client's task id and the operator's, and an ignored result only for the operator", () => {
+test("a worker stores a workflow task's result under both the task id that the Celery client chose and the operator's own task id", () => {
   expect(stored('given', { kind: 'Succeeded', resultText: text(1) })).toEqual([
     [encodedId, '1', false],
     ['given', '1', false],

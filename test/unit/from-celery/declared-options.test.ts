@@ -11,7 +11,7 @@ describe('the default options of a task, such as its queue, as read from a Celer
   ];
   const conf = { task_routes: [{ 'video.*': { queue: 'video' }, heavy: 'other' }] };
 
-  test("come from the task's decorator, and then from task_routes", () => {
+  test("combine the options in the task's decorator with the app's `task_routes`, and the decorator takes precedence", () => {
     expect(readDeclaredOptions(registered, conf)).toEqual({
       heavy: { queue: 'gpu', priority: 3 },
       plain: {},

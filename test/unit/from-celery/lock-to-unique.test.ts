@@ -28,7 +28,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object]>([
   ['a b', ['b'], {}, { key: 'kwargs.b | args[1]' }],
   ['a b=', ['b'], {}, { key: 'kwargs.b | args[1]' }],
 ])(
-  "a lock against duplicate Celery calls, such as celery-singleton's, is converted to a queue's equivalent `unique` setting: parameters (%s), keys %j, options %j",
+  "a Celery task's deduplication lock, such as celery-singleton's, is converted to a TaskQueue's `unique` setting: task parameters (%s), lock keys %j, lock options %j",
   (signature, keys, more, entry) => {
     expect(ofLock(signature, keys, more)).toEqual({
       entry: { task: 't', includeScheduled: true, ...entry },
@@ -49,7 +49,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, object, string]>([
     'the lock keeps the first, whereas keep: Last keeps the newest',
   ],
 ])(
-  "a lock against duplicate Celery calls is converted with a comment if a queue's `unique` setting behaves differently: parameters (%s), keys %j, options %j",
+  "converting a Celery task's deduplication lock to a TaskQueue's `unique` setting adds a comment if the two behave differently: task parameters (%s), lock keys %j, lock options %j",
   (...row) => {
     const [signature, keys, more, entry, difference] = row;
     const remarks = [expect.stringContaining(difference)];
@@ -64,7 +64,7 @@ test.each<[string, TaskLock['keys'], Partial<TaskLock>, string]>([
   ['a', null, { hasOwnKey: true }, 'with custom code'],
   ['a', null, { isReadable: false }, 'only uncompressed JSON arguments'],
 ])(
-  "a lock against duplicate Celery calls is not converted if a queue's `unique` setting could not recognise the same duplicates: parameters (%s), keys %j, options %j",
+  "a Celery task's deduplication lock is not converted if a TaskQueue's `unique` setting cannot detect the same duplicates: task parameters (%s), lock keys %j, lock options %j",
   (signature, keys, more, why) => {
     const { entry, remarks } = ofLock(signature, keys, more);
     expect(entry).toBeUndefined();

@@ -113,13 +113,13 @@ describe.each([
   test("is attached to the Workflow's steps so that one failure calls it only once", () =>
     expect(drawn(rootOf(canvas, false))).toBe(once));
 
-  test("is called as often as in Celery if Arpeggio's Python package sent the canvas, also after the canvas is stored and read back", () => {
+  test("is called as many times as Celery would call it, if the canvas was sent with Arpeggio's Python package", () => {
     const stored = decodeSentCanvas(encodeSentCanvas({ root: rootOf(canvas, true), finally: [], sent: { id: 'x' } }));
     expect(stored.ok ? drawn(stored.value.root) : stored.error).toBe(asCelery);
   });
 });
 
-test("when a chord is translated to a Workflow, errbacks copied from its body to its header are wrapped in a group if they exceed a step's limit", () => {
+test('when a chord is translated to a Workflow, its header gets all errbacks of its body, even if they exceed the limit per step', () => {
   const body = group(Array.from({ length: 65 }, (_, at) => sig(`t${at}`, e)));
   const told = Array.from({ length: 65 }, (_, at) => `e@t${at}`).join(', ');
   expect(drawn(rootOf(chord([a], body), true))).toContain(`([a]~[${told}] | `);

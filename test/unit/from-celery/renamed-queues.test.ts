@@ -9,7 +9,7 @@ test.each([
   ['scan', true, []],
   ['scan_gpu', false, []],
 ])(
-  'translating a canvas to YAML warns if a Celery queue gets a different name as a TaskQueue, and other translations do not: queue %s, YAML %s',
+  'translating a canvas warns about a renamed Celery queue only when the output is YAML (queue: %s, YAML output: %s)',
   (queue, isForYaml, warnings) => {
     const canvas = JSON.stringify({ task: 'scan', args: [], kwargs: {}, options: { queue } });
     expect(translateCanvas(canvas, { isForYaml })).toMatchObject({ value: { warnings } });

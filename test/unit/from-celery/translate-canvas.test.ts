@@ -98,7 +98,7 @@ describe('when a Celery canvas is translated to a Workflow, the options of a sig
     expect(specOf(sig('a', [], { options }))).toEqual(want);
   });
 
-  test("apply to a chain's first step, to all tasks of a group, and, except for delays, to both header and body of a chord", () => {
+  test('apply to the first step if it is a chain, and to all its tasks if it is a group or a chord', () => {
     const options = { queue: 'gpu', countdown: 3 };
     const [sent, after] = [{ queue: 'gpu', countdown: '3s' }, { queue: 'gpu' }];
     expect(specOf(chain([sig('a'), sig('b')], options))).toEqual({ chain: [{ task: 'a', ...sent }, { task: 'b' }] });
@@ -123,7 +123,7 @@ describe('when a Celery canvas is translated to a Workflow, the options of a sig
     ]);
   });
 
-  test('are returned separately if they are Celery stamps, with one warning that the YAML omits them', () => {
+  test("are left out of the Workflow's spec, with one warning, if they are Celery stamps", () => {
     const options = { user: 'u1', stamped_headers: ['user'] };
     const { spec, stamps, warnings } = translated(chain([sig('a', [], { options }), sig('b', [], { options })]));
     expect({ spec, stamps, warnings }).toEqual({
@@ -148,7 +148,7 @@ describe('when a Celery canvas is translated to a Workflow, callbacks and errbac
     });
   });
 
-  test("are split on a chord's body: callbacks stay there, and errbacks move to the whole chord so that a failed header calls them too", () => {
+  test("of a chord's body are separated: callbacks stay on the body, and errbacks also cover a failure of the header", () => {
     const body = sig('b', [], { options: { link: [on], link_error: [off] } });
     expect(specOf(chord([sig('h')], body))).toEqual({
       chord: { header: [{ task: 'h' }], body: { task: 'b', link: [{ task: 'on' }] } },

@@ -10,7 +10,7 @@ test.each([
   [{ ...required, count: 4 }, []],
   [undefined, []],
 ])(
-  "a pool that copies a Deployment's pod template reports it if the pool's own GPU setting gives pods fewer GPUs than the Deployment: %j",
+  "a pool that copies a Deployment's pod template warns if its own `accelerator` setting requests fewer GPUs than the Deployment does: %j",
   (accelerator, said) => {
     const resources = { limits: { 'nvidia.com/gpu': '4' } };
     const containers = [{ name: 'main', image: 'shop:1', command: ['celery', '-A', 'shop', 'worker'], resources }];

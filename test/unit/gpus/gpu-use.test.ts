@@ -40,7 +40,7 @@ function ofPool(charges: Charges) {
 }
 
 describe("a worker's measurements of GPU usage", () => {
-  test('give the mean utilization and peak memory of a workflow step and of its pool, and a report that arrives twice counts once', () => {
+  test('give the mean utilization and peak memory of a workflow step and of its pool, ignoring duplicate reports', () => {
     const first = [1, sample(100, 2 ** 31, member(1))] as const;
     const charges = charged(first, first, [2, sample(50, 2 ** 20, member(1), member(1, 1))]);
     expect(ofSteps(charges)).toEqual([{ meanPercent: 75, peakMemoryBytes: 2 ** 31 }]);

@@ -86,7 +86,7 @@ test.each([
     undefined,
   ],
 ])(
-  "a pool's status reports its GPUs as usable only if a current worker has tested them, given %s",
+  "a pool's status reports its GPUs as usable only if a worker with the current pod template has tested them, given %s",
   (_, situation, reason, unknownBecause) => {
     const gpus = observe(situation).gpus!;
     expect([judgeGpusUsable(gpus).reason, gpus.unknownBecause]).toEqual([reason, unknownBecause]);
@@ -161,7 +161,7 @@ test.each([
   ['pods that had no GPU so far', {}, running({ image: 'a:1' }), true],
   ['pods that have the variable', {}, running({ ...oldWorker, env: [{ name: 'ARPEGGIO_GPUS' }] }), true],
 ])(
-  'the operator tells workers to test their GPUs only in NVIDIA pools that have not opted out, and replaces no running pod for it: %s',
+  "the operator enables the workers' GPU health check in NVIDIA pools, unless it is turned off or would restart running pods: %s",
   (_, spec, existing, isAsked) => {
     const pool = { ...typeScriptPool, ...spec } as WorkerPoolSpec;
     const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);

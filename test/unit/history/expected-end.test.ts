@@ -63,7 +63,7 @@ describe('the estimated end time of a workflow run', () => {
   });
 });
 
-test('steps whose results came from the cache are not used to estimate when future workflow runs end, but the steps after them are', () => {
+test('the duration of a step whose result came from the cache is not used to estimate when later workflow runs will end', () => {
   const cache = { ttl: '1h' };
   const spec = { chain: [{ map: { task: 'embed', range: 2, cache } }, { task: 'index' }] };
   const ended = aRun(spec, { embed: [{ ...at(0), cached: true }, at(1, 1)], index: [at(6)] });

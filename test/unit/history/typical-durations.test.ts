@@ -18,7 +18,7 @@ test.each<[string, boolean, Partial<TimedRun>, Partial<TimedRun>]>([
   ['a much smaller map', false, map(100), map(49)],
   ['other ones kept of very many steps', true, hundred(0), hundred(50)],
 ])(
-  "a step's typical duration is computed only from earlier runs of the same steps (a run with %s is used: %s)",
+  "a step's typical duration is computed only from earlier runs of the same steps (earlier run with %s, included: %s)",
   (_, isCompared, own, others) => {
     const run = { ...plain, ...own };
     const other = { ...plain, ...others };

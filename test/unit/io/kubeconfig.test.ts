@@ -164,7 +164,7 @@ test.each([
   ['', '[::1]', true],
   [',', 'example.com', false],
 ])(
-  'the Kubernetes client bypasses the proxy only for hosts that match NO_PROXY (%s matches %s: %s)',
+  'the Kubernetes client bypasses the proxy only for hosts that match NO_PROXY (NO_PROXY: %s, host: %s, bypassed: %s)',
   (NO_PROXY, host, isDirect) => {
     const proxy = environmentProxy(new URL(`https://${host}`), { HTTPS_PROXY: 'a:1', https_proxy: 'b:1', NO_PROXY });
     expect(proxy).toBe(isDirect ? undefined : 'http://a:1');

@@ -37,7 +37,7 @@ test.each([
   { said: `${inScript62}-OOM command not allowed when used memory > 'maxmemory'.` },
   { said: "READONLY You can't write against a read only replica. script: 6b47, on @user_script:1." },
   { said: 'NOREPLICAS Not enough good replicas to write.' },
-])('a Redis that refuses writes is reported as such: $said', ({ said }) => {
+])('a Redis error that rejects a write is reported with the reason WritesRefused: $said', ({ said }) => {
   expect(isNotPermitted(new Error(said))).toBe(false);
   expect(describeRedisFailure(address, new Error(said))).toMatchObject({ reason: 'WritesRefused' });
 });

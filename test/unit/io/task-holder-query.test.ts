@@ -11,7 +11,7 @@ test.each([
   ['may hold pickles on Redis', false, true, pickle, { broker: { transport: 'redis' } }],
   ['may hold pickles on RabbitMQ', false, false, pickle, { broker: { transport: 'amqp' } }],
 ])(
-  'a Celery worker is not asked for its scheduled tasks if pickled arguments could break its reply: a worker that %s (asked: %s, search complete: %s)',
+  "a search for a task skips a Celery worker's `inspect scheduled` if pickled arguments could break the reply: the worker %s (queried: %s, search complete: %s)",
   async (...row) => {
     const [, isSent, isConclusive, conf, own] = row;
     const stats = { prefetch_count: 9, pool: { 'max-concurrency': 2 }, ...own };

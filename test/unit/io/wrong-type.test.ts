@@ -19,6 +19,9 @@ test.each([
   },
   { of: 'a replica', is: false, message: "READONLY You can't write against a read only replica." },
   { of: 'a command that names a key', is: false, message: "NOPERM No permissions to access the key 'WRONGTYPE '" },
-])('Redis WRONGTYPE errors are told apart from other errors (the error of $of is one: $is)', ({ message, is }) => {
-  expect(isWrongType(new Error(message))).toBe(is);
-});
+])(
+  'only a Redis WRONGTYPE error is recognized as one: for an error from $of, the check returns $is',
+  ({ message, is }) => {
+    expect(isWrongType(new Error(message))).toBe(is);
+  },
+);

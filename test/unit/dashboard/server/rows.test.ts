@@ -40,7 +40,7 @@ describe("a Workflow's row in the dashboard", () => {
     [{ state: 'Running', unservedQueue: 'mail' }, 'waiting'],
     [{ state: 'Failed', stuckPool: 'cpu' }, 'failed'],
   ] as const)(
-    'is categorized as running, waiting or failed, where a running Workflow with blocked tasks is waiting: the status %j gives %s',
+    'is categorized as waiting if the Workflow is running but its tasks are blocked: the status %j is categorized as %s',
     (status, standing) => {
       expect(runCategoryOf(workflowRow({ ...base, status }))).toBe(standing);
     },

@@ -19,7 +19,7 @@ async function heapSizes(): Promise<readonly [before: number, after: number]> {
   return JSON.parse(stdout) as [number, number];
 }
 
-test('a program gives back the memory that it needed only for starting', async () => {
+test('a process shrinks its heap after startup, freeing the memory that it needed only to start', async () => {
   const [before, after] = await heapSizes();
   expect(before - after).toBeGreaterThan(25);
 });

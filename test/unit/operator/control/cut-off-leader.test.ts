@@ -66,7 +66,7 @@ describe('a leading operator that cannot renew its Lease', () => {
     { states: ['Held', 'Taken'], leads: false, closed: [] },
     { states: ['Missing', 'Silent'], leads: false, closed: ['0'] },
   ])(
-    'keeps leading only if its fencing tokens in Redis show no other leader (tokens $states on two Redis servers, keeps leading: $leads)',
+    'keeps leading only while its fencing tokens in Redis show no other leader: with the tokens $states on two servers, leading is $leads',
     async ({ states, leads, closed }) => {
       const { clock, renew, ...leader } = newLeader();
       const disconnected: string[] = [];

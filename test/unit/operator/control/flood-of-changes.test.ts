@@ -199,7 +199,7 @@ test.each([
   },
 );
 
-test('a new TaskQueue that affected no running Workflow is still used at once by the first Workflow that needs it', () => {
+test("a newly created TaskQueue is used at once to route a Workflow's task, although its creation triggered no reconcile of Workflows", () => {
   const copies = fakeReflectorsOf([queue('default'), queue('routed', { routes: ['nap'] })]);
   const routes = new UsedRoutes('loud', copies as never);
   routes.find({ task: 'nap', queue: 'default' });

@@ -87,7 +87,7 @@ describe('the leading operator', () => {
     expect(terms).toEqual([{ fromMs: 0, toMs: 10_000 + leaseTimes.renewWithinMs }]);
   });
 
-  test('stops being certain that it leads within four seconds when its Lease renewals hang, although it does not step down yet', async () => {
+  test('treats its leadership as uncertain within four seconds after its Lease renewals start to hang, but does not step down yet', async () => {
     const { clock, server, terms, start, isCertain } = contend();
     await start();
     await clock.advance(10_500);

@@ -37,7 +37,7 @@ test.each([
     warns: 2,
   },
 ])(
-  'the data API hides the queues of a namespace that is being deleted (a namespace $why is shown: $isShown)',
+  'the data API hides the queues of a namespace that is being deleted: for a namespace $why, visibility is $isShown',
   async ({ read, isShown, warns }) => {
     const { gateway, warnings } = gatewayWhere(read);
     expect((await gateway.list('ml')).length).toBe(isShown ? 1 : 0);

@@ -15,7 +15,7 @@ test.each([
   { with: 'workers that have no etas', spec: { etaWaitsIn: 'Worker' }, status: { inFlight: 0 }, says: undefined },
   { with: 'a former place', status: { movedFrom: [{ waiting: 1 }] }, says: 'its previous connection or queueName' },
 ])(
-  'a search for tasks in a queue says if it could not see some tasks, such as those outside the broker: a queue with $with',
+  'a search for tasks in a queue warns if it may have missed some, such as tasks not yet in the broker: a queue with $with',
   async ({ spec = {}, status, says }) => {
     const waiting = { count: () => Promise.resolve(1), countScheduled: () => Promise.resolve(2) };
     const queue = { name: 'mail', connection: { broker: { traits: redisTraits } }, contents: { waiting } };

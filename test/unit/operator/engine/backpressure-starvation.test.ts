@@ -75,7 +75,7 @@ test("a chain's single task goes to the front of the queue even while large work
   expect(world.begun).toContain('chain');
 });
 
-test('a small workflow run may put another task at the front of a queue only after its previous task that went to the front has ended', () => {
+test('a small workflow run may have only one unfinished task at a time that was sent to the front of a queue', () => {
   const window = new Backpressure({ clock: new ManualClock(), capacityOf: () => 2, onCapacity: () => undefined });
   window.setInFlight('wide', new Map([[queue, 15]]));
   const run = new RunPermits('small', window);

@@ -105,7 +105,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.grant('a', queue, defaultPriority, 1_000)).toBe(0);
   });
 
-  test('lets a run send more tasks when messages are removed or lost, but does not raise the limit as it would for fast workers', async () => {
+  test('frees room in the queue when messages are removed or lost, but does not count them as finished tasks that raise the limit', async () => {
     window.setInFlight('a', new Map([[queue, 500]]));
     want(window, 'a', [defaultPriority, 20_000]);
     window.recordRemoved('a', queue, 460);
@@ -134,7 +134,7 @@ describe('backpressure, which limits how many tasks of workflow runs wait in a b
     expect(window.grant('a', queue, defaultPriority, 500)).toBe(60);
   });
 
-  test('lets other runs use the room in the queue that one run leaves unused, until that run asks to send again', async () => {
+  test("lets other runs use a stalled run's share of the queue until the stalled run sends tasks again", async () => {
     wantAndTake(window, 'first', 46);
     want(window, 'stuck', [defaultPriority, 100]);
     want(window, 'busy', [defaultPriority, 100]);

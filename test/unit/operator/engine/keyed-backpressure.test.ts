@@ -38,7 +38,7 @@ test('on a queue with per-key limits, a workflow run may send thousands of tasks
   expect(fill('a', 5_000, 5_000)).toBe(5_000);
 });
 
-test('on a queue with per-key limits, a workflow run may queue no more tasks without a key than on an ordinary queue', () => {
+test("on a queue with per-key limits, a workflow run's tasks without a key are subject to the ordinary limit on queued tasks", () => {
   expect(openWindow({ keyless: 46 }).fill('a', 5_000, 5_000)).toBe(46);
   const { window, fill } = openWindow({});
   fill('loud', 5_000, 5_000);
@@ -46,12 +46,12 @@ test('on a queue with per-key limits, a workflow run may queue no more tasks wit
   expect(fill('quiet', 3, 5_000)).toBe(3);
 });
 
-test('on a queue that deduplicates tasks (`unique`), a workflow run may exceed the usual limit on queued tasks only with tasks that cannot start yet', () => {
+test("on a queue that deduplicates tasks (`unique`), a workflow run's tasks that cannot start yet do not count against the limit on queued tasks", () => {
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 5_000)).toBe(46);
   expect(openWindow({ isRoundRobin: false }).fill('a', 5_000, 0)).toBe(5_000);
 });
 
-test("when messages blocked by a queue's per-key limits take too much space, a workflow run may queue no more tasks than on an ordinary queue", () => {
+test("the ordinary limit on a workflow run's queued tasks applies again when the messages blocked by per-key limits take too much space", () => {
   expect(openWindow({ isFull: true }).fill('a', 5_000)).toBe(46);
 });
 

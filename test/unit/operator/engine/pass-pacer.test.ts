@@ -10,7 +10,7 @@ test.each([
   [100_000, 20],
   [250_000, 20],
 ])(
-  'the operator waits briefly between rounds of work on a workflow run only if the run is large: a run of %i tasks waits %i ms',
+  'the operator sleeps between processing cycles of a workflow run only if the run is large: for %i tasks it sleeps %i ms',
   async (slots, cordonMs) => {
     const clock = new ManualClock();
     const pace = new PassPacer({ clock, narrowRunActivity: new NarrowRunActivity() });

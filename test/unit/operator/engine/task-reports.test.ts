@@ -27,7 +27,7 @@ test("the operator keeps a workflow task's progress report, and ignores reports 
   expect([...told.workers]).toEqual([[1, { attempt: 0, worker }]]);
 });
 
-test('the operator remembers which worker ran each ordinary task of a Workflow, but for a large map only the 100 most recent items', () => {
+test('the operator remembers which worker ran each task of a Workflow, but keeps this for only 100 items of a large map', () => {
   const { plan, state } = aRunView({ group: [{ task: 'a' }, { map: { task: 'm', range: 5_000 } }] });
   const map = plan.steps.findIndex(({ kind }) => kind === 'Map');
   const base = state.maps.get(map)?.base ?? 0;

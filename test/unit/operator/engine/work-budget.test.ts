@@ -75,7 +75,7 @@ describe("the operator's memory budget for processing large results of workflow 
     expect(room.taken).toBe(0);
   });
 
-  test('leaks no memory reservation when a waiting run is admitted in place of an earlier run that no longer needs memory', () => {
+  test('leaks no reserved memory when a waiting run no longer needs its reservation and the next run is admitted instead', () => {
     const room = new WorkBudget(bounds);
     const { told, run } = runsIn(room);
     const [busy, gone, next] = [run('busy', 'a'), run('gone', 'b'), run('next', 'c')];

@@ -82,7 +82,7 @@ test('garbage collection handles Workflows that end or are deleted without readi
   expect(store.read).toBeLessThanOrEqual(4);
 });
 
-test('the Redis state of a finished run that has no Workflow object is deleted within 25 s after the operator stops listing the run', async () => {
+test("the Redis state of a finished run without a Workflow object is deleted within 25 s after the run leaves the operator's list of runs", async () => {
   const { clock, index, store, canvasRuns, endCanvasRun } = await collectorWith(10_000);
   endCanvasRun('sent');
   await clock.advance(60_000);

@@ -113,7 +113,7 @@ test('a pod that was scaled down during a broker outage is recorded afterwards a
   ]);
 });
 
-test('the tasks of a worker that stopped its heartbeats and has no known pod are not requeued while Redis refuses new clients', async () => {
+test('while Redis refuses new clients, the operator does not requeue the tasks of a worker outside any known pod whose heartbeats have stopped', async () => {
   const { world, readFor } = watch();
   world.refusesClients = true;
   await readFor(20_000, [heldBy('far')]);

@@ -77,7 +77,7 @@ test('a background job that throws is logged and retried, and the other jobs con
   expect(seen).toBe(1);
 });
 
-test('when a broker connection is replaced, the problems that background jobs reported for the old connection are dropped, even if reported late', () => {
+test('when a broker connection is replaced, the operator discards the problems that background jobs report about the old connection', () => {
   const [board, scopes] = [new ConnectionFindings<string>(), [] as JobScope[]];
   const bench = jobHarnessOf({ job: onEach((scope) => (scopes.push(scope), {})) });
   bench.open({ ref });

@@ -31,7 +31,7 @@ test('the cleanup of large results in the object store still runs regularly whil
   expect(looks).toBeLessThanOrEqual(12);
 });
 
-test("if a deleted workflow run's state stays in Redis, the cleanup of its large results retries every 10 s for a minute, and then waits five minutes", async () => {
+test("the cleanup of a deleted run's large results retries every 10 s while the run is still in Redis, and slows down after a minute", async () => {
   const run = '0a1b2c3d-0000-4000-8000-000000000000';
   const scannedAtMs: number[] = [];
   const results = {
@@ -51,7 +51,7 @@ test("if a deleted workflow run's state stays in Redis, the cleanup of its large
   expect(bench.logged).toEqual([]);
 });
 
-test("a Workflow's large results are kept however long it waits for a signal, and become due for cleanup long after it has ended", async () => {
+test("a Workflow's large results are kept while it waits 30 days for a signal, but become due for cleanup if it ended 30 days ago", async () => {
   const uid = '0a1b2c3d-0000-4000-8000-000000000000';
   const longAgo = new Date(0).toISOString();
   const workflow = { metadata: { uid, creationTimestamp: longAgo }, spec: { wait: 'ok' }, status: {} };

@@ -98,7 +98,7 @@ describe('an unresponsive worker that holds unacknowledged messages', () => {
     expect([silent.in('ml'), world.told]).toEqual([[], 2]);
   });
 
-  test('is neither reported nor has its messages requeued on behalf of another namespace that shares the same Redis', async () => {
+  test('is not reported, and keeps its messages, if it belongs to another namespace that shares the same Redis', async () => {
     const { world, pass, silent } = watch('other');
     Object.assign(world, { speaks: false, isNodeLost: true });
     await pass(600);

@@ -35,7 +35,7 @@ function environmentOf(...given: Parameters<typeof podOf>): Record<string, strin
 }
 
 describe('the pods of a Celery worker pool', () => {
-  test('get the broker queue names of those TaskQueues that set `inFlightRecord: Synchronous` in an environment variable', () => {
+  test('get an environment variable that lists the queues whose TaskQueue sets `inFlightRecord: Synchronous`', () => {
     const specs: Record<string, object> = {
       cpu: { inFlightRecord: 'Batched' },
       io: { inFlightRecord: 'Synchronous', queueName: 'io.slow' },
@@ -124,7 +124,7 @@ describe('the pods of a Celery worker pool', () => {
     },
   );
 
-  test('have the ports and the probe of their pool', () => {
+  test("have the ports and the liveness probe that the pool's spec sets", () => {
     const ports = [{ name: 'health', containerPort: 8080, protocol: 'TCP' as const }];
     const own = { ports, livenessProbe: { httpGet: { port: 'health' } } };
     expect(workerOf(own)).toEqual({ ...workerOf(), ...own });

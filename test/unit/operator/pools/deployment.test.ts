@@ -259,7 +259,7 @@ describe("a worker pool's `accelerator` (GPU) setting", () => {
     expect(borne?.map(({ key }) => key).slice(0, 2)).toEqual(['nvidia.com/mig-1g.5gb', 'nvidia.com/gpu']);
   });
 
-  test('is not needed for the default 60 s toleration of an unreachable node, which pods get unless the pool sets its own', () => {
+  test('may be omitted, and pods still tolerate an unreachable node for 60 s unless the pool sets its own toleration', () => {
     const toleration = { key: 'node.kubernetes.io/unreachable', operator: 'Exists' as const };
     expect(podOf({}).tolerations).toEqual([{ ...toleration, effect: 'NoExecute', tolerationSeconds: 60 }]);
     expect(podOf({ tolerations: [toleration] }).tolerations).toEqual([toleration]);
@@ -292,9 +292,12 @@ describe("a worker pool's `accelerator` (GPU) setting", () => {
       want: { maxSurge: 0, maxUnavailable: 1 },
     },
     { why: 'does not change that of other pools', spec: {}, want: { maxSurge: '25%', maxUnavailable: '25%' } },
-  ])('makes a rollout remove an old pod before it adds a new one: a GPU $why', ({ spec, want }) => {
-    expect(buildDeployment(aPool(spec), inputs).spec.strategy?.rollingUpdate).toEqual(want);
-  });
+  ])(
+    'makes a rollout remove an old pod before it adds a new one, so that no spare GPU is needed: a GPU $why',
+    ({ spec, want }) => {
+      expect(buildDeployment(aPool(spec), inputs).spec.strategy?.rollingUpdate).toEqual(want);
+    },
+  );
 });
 
 test.each<[string, Partial<WorkerPoolSpec>]>([

@@ -102,14 +102,14 @@ describe('the busy GPU time of a pool whose workers report their total task time
     { what: 'is no more than the tasks took', running: 1, slots: 1, count: 2, busy: 2 * 6 },
     { what: 'counts the devices of each task', running: 0, slots: 2, count: 2, perTask: 1, busy: 6 },
     { what: 'is the lower bound if tasks share a device', running: 0, slots: 3, count: 1, busy: 2 },
-  ])('is computed from the reported totals: it $what', ({ running, slots, busy, ...accelerator }) => {
+  ])('is computed from the task time that the workers report: it $what', ({ running, slots, busy, ...accelerator }) => {
     const [meter, pool] = [new DeviceMeter(), poolWith(accelerator)];
     meter.sample(pool, told(0, running, slots), at(0));
     meter.sample(pool, told(6, 0, slots), at(10));
     expect(seconds(meter.sample(pool, { pods: [] }, at(10)))).toEqual([busy, 10 * accelerator.count - busy, 0]);
   });
 
-  test("is estimated from the operator's periodic samples instead if the reported totals do not show whether tasks overlapped", () => {
+  test("is estimated by sampling the running tasks if the workers' reports do not show whether tasks overlapped", () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, told(0, 2, 3), at(0));
     meter.sample(pool, told(8, 0, 3), at(4));
@@ -137,7 +137,7 @@ describe('the busy GPU time of a pool whose workers report their total task time
     expect(seconds(meter.sample(pool, { pods: [] }, at(290)))).toEqual([280, 10, 0]);
   });
 
-  test('is hardly changed by one report that counts a long task twice', () => {
+  test('is off by only a few seconds if one report counts a ten-minute task twice', () => {
     const [meter, pool] = [new DeviceMeter(), poolWith({ count: 1 })];
     meter.sample(pool, told(0, 1), at(0));
     meter.sample(pool, told(595, 1), at(595));

@@ -10,7 +10,7 @@ test.each([
   { pods: [running, terminating], sampled: ['gpu'] },
   { pods: [running, running], sampled: [] },
 ])(
-  'the operator checks how many queued messages have a future eta only while their pool can still scale up: %j',
+  "the operator samples a queue for messages with a future eta only while the queue's pool can still scale up: %j",
   async ({ pods, sampled }) => {
     const ofTwoPods = pool('train', {}, { concurrency: 1 });
     const asked: string[] = [];

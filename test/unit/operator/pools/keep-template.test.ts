@@ -89,7 +89,7 @@ describe('after an operator upgrade, a Celery pool that is running tasks', () =>
     expect(apply(earlier, {}, desired).spec).toEqual(desired.spec);
   });
 
-  test('has the annotation that keeps older operator versions from replacing its pods', () => {
+  test("has an annotation on its Deployment that stops older operator versions from replacing the pool's pods", () => {
     for (const applied of [apply(), apply(earlier)] as unknown as CeleryDeployment[]) {
       const inputs = { secret: { uid: 's', resourceVersion: '1' }, launcher: launcherOf(applied), uids: new Map() };
       expect(forPod(applied, inputs).metadata).toEqual(applied.metadata);

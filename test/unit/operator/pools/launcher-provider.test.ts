@@ -64,7 +64,7 @@ test.each<[string, string, KubeErrorCode, Partial<LauncherObservation>]>([
   ['mounted', 'such pods are running', 'AlreadyExists', refusing('volume type configMap', 1)],
   ['mounted', 'pods are refused for another cause', 'AlreadyExists', refusing('pods "volume-a": exceeded quota')],
 ])(
-  "a Celery pool's start script is mounted from a ConfigMap, or else embedded in the pod's command: it is %s if %s",
+  "a Celery pool's start script is embedded in the pod's command only when its ConfigMap cannot be used: the script is %s if %s",
   async (choice, _when, code, seen) => {
     const { world, apply } = providerWith(code);
     expect(await apply(seen)).toEqual([choice]);
@@ -72,14 +72,14 @@ test.each<[string, string, KubeErrorCode, Partial<LauncherObservation>]>([
   },
 );
 
-test("a Celery pool keeps its start script in the pod's command instead of a ConfigMap only if that made the API server accept the Deployment", async () => {
+test("if a Celery pool's Deployment is rejected for mounting its start script from a ConfigMap, the operator embeds the script in the command from then on", async () => {
   const { apply } = providerWith('AlreadyExists');
   expect(await apply({}, () => true)).toEqual(['mounted', 'embedded']);
   expect(await apply({}, ({ mountsLauncher }) => mountsLauncher)).toEqual(['mounted', 'embedded']);
   expect(await apply({})).toEqual(['embedded']);
 });
 
-test("the ConfigMap with a Celery pool's start script is checked with a dry run every five minutes, and before the pool scales up", async () => {
+test("the operator verifies with a dry run that the ConfigMap of a Celery pool's start script exists, every five minutes and before scaling up", async () => {
   const { world, apply } = providerWith('AlreadyExists');
   const checksAt = async (seconds: number, replicas: number) => {
     world.nowMs = seconds * 1_000;

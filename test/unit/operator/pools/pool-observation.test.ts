@@ -87,7 +87,7 @@ describe('the busy and free task slots of a worker pool', () => {
   });
 });
 
-test("a pool counts 7 of a pod's 8 task slots as unavailable while the pod runs only one task, which is suspected of crashing workers", () => {
+test("a pod's other 7 task slots count as unavailable while it runs a task in isolation because that task may be crashing workers", () => {
   const leases = [
     { ...lease, slots: 8, room: 1 },
     { ...lease, podUid: 'of another', room: 1 },
@@ -102,7 +102,7 @@ test.each([
   ['Restarting', 0, undefined],
   ['Probation', 1, undefined],
 ])(
-  'a pool counts the idle task slots of a pod that is out of service as unavailable: state %s with %i of 8 slots busy gives %s',
+  'the idle task slots of a pod that is out of service count as unavailable (pod state: %s, busy slots: %i of 8, unavailable: %s)',
   (state, busy, closed) => {
     const ejections = new Map([[lease.podUid, { state } as StoredEjection]]);
     const reading = { ...depths, taken: [], leases: [{ ...lease, slots: 8, busy }], ejections };

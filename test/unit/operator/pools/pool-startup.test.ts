@@ -67,7 +67,7 @@ describe('a pod whose worker is still loading, such as a large model,', () => {
     expect(found).toMatchObject([[], [{ level: 'Warning' }]]);
   });
 
-  test('gets more time instead of failing when the trial of a new pod template (`verifyTemplate`) times out', () => {
+  test('gets a longer deadline instead of failing the startup test of a new pod template (`verifyTemplate`)', () => {
     const { spec } = poolWith({ verifyTemplate: true, autoscaling: {} });
     const known = { hash: 'a', state: 'Unverified', verifyUntilMs: 5 } as const;
     const evidence = { hasReadyPod: false, isLoading: true, timeoutFailure: { reason: 'Stuck', message: '' } };
@@ -124,7 +124,7 @@ test.each([
   [{ count: 1 }, false],
   [{ count: 2, resource: 'gpu.intel.com/i915' }, false],
 ])(
-  "`kubectl arpeggio why` suggests giving each task its own GPU (`perTask`) only if a pod's two processes share several NVIDIA GPUs (%j: %s)",
+  "`kubectl arpeggio why` suggests one GPU per task (`perTask`) only if a pod's processes share several NVIDIA GPUs (accelerator: %j, suggested: %s)",
   (fields, isSuggested) => {
     const why = whyPool(poolWith({ accelerator: { resource: 'nvidia.com/gpu', ...fields } }));
     expect(formatWhyOnOneLine(why).includes('accelerator.perTask')).toBe(isSuggested);

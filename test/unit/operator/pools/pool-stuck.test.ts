@@ -110,7 +110,7 @@ test.each([
   { status: 'True', since: 'readySinceMs' },
   { status: 'False', since: 'unreadySinceMs' },
 ])(
-  "the time since which a pod has been ready or unready comes from its Ready condition's transition time: $status sets $since",
+  'the operator reads when a pod became ready or unready from its Ready condition: the status $status sets the field $since',
   ({ status, since }) => {
     const conditions = [{ type: 'Ready', status, lastTransitionTime: '1970-01-01T00:00:07Z' }];
     const facts = podFactsOf({ metadata: { name: 'p' }, status: { conditions } });

@@ -109,7 +109,7 @@ test.each([
   ['crashes while Redis is down has not failed', { pod: { restarts: 2 }, isConnectionOpen: false }, undefined],
   ['crashes has failed', { pod: { restarts: 2 } }, 'ContainerCrashing'],
 ])(
-  'an hour into a rollout, a new GPU pod counts as failed only if it crashes by its own fault: a pod that %s',
+  'a new GPU pod that is not ready after an hour fails the rollout only if it crashes while Redis is up: a pod that %s',
   (_case, seen, reason) => {
     expect(factsAfter(hourMs, seen).failure?.reason).toBe(reason);
   },
@@ -121,7 +121,7 @@ test('after a failed rollout was rolled back, the next rollout again replaces GP
   expect(next).toEqual({ release: 's', step: 'Refused', previous: 'gpu-1' });
 });
 
-test('a deleted pod on a lost node is assumed to hold its quota for one more grace period, plus the time to recount the quota', () => {
+test('the operator assumes that a terminating pod on a lost node frees its ResourceQuota share a few minutes after a second grace period', () => {
   const metadata = { deletionTimestamp: new Date(0).toISOString(), deletionGracePeriodSeconds: 3_600 };
   const draining = [1, 64, 66].map((minutes) => factsAfter(minutes * 60_000, { metadata }).isDraining);
   expect(draining).toEqual([true, true, false]);
@@ -138,7 +138,7 @@ test('after a GPU pool was rolled back and has scaled up, `kubectl rollout resta
   expect(strategies).toMatchObject([{ maxUnavailable: 8 }, { maxUnavailable: 1 }]);
 });
 
-test('a ReplicaSet that a quota had blocked is prompted to resync until it counts its ready pod as available, and is not rolled back', () => {
+test('if a ReplicaSet that a quota had blocked does not yet count its ready pod as available, the operator triggers a resync instead of a rollback', () => {
   const rollout = { release: 'r', step: 'Replacing', previous: 'cpu-1' } as const;
   const facts = { ...full, ...oneGone, current: { live: 1, ready: 1, available: 0 } };
   const later = [10, 15, 99].map((seconds) => advanceRollout(rollout, facts, seconds * 1_000));

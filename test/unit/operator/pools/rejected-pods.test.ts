@@ -31,7 +31,7 @@ function judge(pods: readonly Pod[], replicas = 1, readyReplicas = 0) {
 }
 
 describe("a worker pool whose pods a node's kubelet keeps rejecting", () => {
-  test('is reported as Stuck, and is evaluated again once the rejections are too old to count', () => {
+  test('is reported as Stuck, and a recheck is scheduled for the time when those rejections expire', () => {
     expect(judge(twice)).toMatchObject({
       verdict: { state: 'Stuck', stuck: { message, running: 0 }, recheckAtMs: nowMs + 58_000 },
       ready: { status: 'False', reason: 'Stuck', message },

@@ -95,14 +95,14 @@ test.for([
   },
 );
 
-test("a pool's new release is not blamed for a task's failures if another task, which had succeeded on that release, now fails with the same error", () => {
+test("a pool's new release is not rolled back for an error that also hits a task which had already succeeded on that release", () => {
   const shop = releasedPool();
   shop.run(2, '....ccc', 'frequent');
   shop.run(2, 'cccccc');
   expect(shop.verdict()).toBeUndefined();
 });
 
-test("after a change of leader, the operator does not blame an outage on a pool's release that has already run tasks successfully", () => {
+test("a pool's release that has run tasks successfully is not rolled back for later connection errors, even after the operator's leader changes", () => {
   const shop = releasedPool();
   shop.run(2, '.'.repeat(10));
   shop.changeLeader();
@@ -183,7 +183,7 @@ describe("a pool's release that was rolled back because its tasks failed", () =>
     expect(shop.verdict()).toBe('Undone');
   });
 
-  test('is rolled out again for good if the pods of the previous release cannot start', () => {
+  test('is rolled out again, and is not rolled back a second time, if the pods of the previous release cannot start', () => {
     const shop = releasedPool();
     shop.run(2, 'mmmmm');
     shop.reconcile('CannotStart');

@@ -47,7 +47,7 @@ function watchPool(tasksPerSlot = 1) {
 const online = { lease: {} };
 
 describe('a pod whose worker has stopped renewing its lease in Redis', () => {
-  test('is reported as unresponsive after 12 s, naming the servers it should reach, until the worker reports again', () => {
+  test('is reported as unresponsive after 12 s, in a message that names the Redis and RabbitMQ servers that the worker cannot reach', () => {
     const at = watchPool();
     at(0, online);
     expect([at(1, { held: 1 }).message, at(12, { held: 1 }).message]).toEqual([undefined, undefined]);

@@ -73,7 +73,7 @@ test.each([
     want: [old],
   },
 ] as const)(
-  "to tell whether any worker may have a task registered, the operator groups a queue's workers by pod template: $why",
+  "the operator groups a queue's workers by pod template to find workers that may accept a task which others rejected as unregistered: $why",
   ({ given, want }) => {
     const { deps } = world(...(given as readonly Given[]));
     expect(workerGroupsOn(ref, deps)({ queue: 'default', refusedBy: new Set(['p1']) })).toEqual(want);
@@ -93,7 +93,7 @@ test('when one pool rejects a task as unregistered, another pool of the same que
   ]);
 });
 
-test("finding the pools that may run unregistered tasks looks up a queue's pools once, and not once per task", () => {
+test('when 100 tasks are rejected as unregistered, the search for another pool to run them does not repeat its lookup for each task', () => {
   const { pools, deps } = world({ pods: one }, { name: 'b', pods: { p9: ['t9', 'tasks:1'] } });
   const asked = Array.from({ length: 100 }, (_, task) => ({
     queue: 'default',

@@ -265,7 +265,7 @@ test('any change to the template of the Deployment that a pool copies (`workload
   expect(next({ container: { image: 'shop:2' } }).image).toBe('shop:2');
 });
 
-test("the saved copy of a `workloadRef` template in a pool's Deployment is ignored if somebody has edited it", () => {
+test("a pool ignores its stored copy of the referenced Deployment's pod template (`workloadRef`) if somebody has edited that copy", () => {
   const { desired } = built();
   expect(keptTemplateOf(desired, 'shop')).toEqual(templateOfWorkload(objectsOf({}).deployment));
   const edited = JSON.parse(JSON.stringify(desired).replaceAll('shop:1', 'other:1')) as Deployment;
@@ -304,7 +304,7 @@ describe('the Celery command of the Deployment that a pool copies (`workloadRef`
     },
   );
 
-  test("is reported as a problem when its concurrency changes to differ from the pool's, until the pool's spec is edited", () => {
+  test("is reported as a problem if its concurrency is changed and no longer matches the pool's `spec.concurrency`", () => {
     const changed = { container: commandOf('celery -A shop worker -c 8'), status: { workload: statusOf() } };
     expect(problemOf(changed)).toContain('asks for 8, but spec.concurrency is 4');
     expect(problemOf({ ...changed, status: { workload: statusOf(changed) } })).toBeDefined();

@@ -6,7 +6,7 @@ test.each([
   ['it is far away', 50_000, 49_000, []],
   ['it may begin at once', 3_000, 0, []],
 ])(
-  'a rate-limited queue triggers a reconcile only when the start time of its next task comes near: %s',
+  'a rate-limited queue triggers a reconcile only when its next task is almost allowed to start: %s',
   (_what, before, after, changed) => {
     const reading = (nextInMs: number): DepthReading => ({
       waiting: new Map([['slow', 5]]),

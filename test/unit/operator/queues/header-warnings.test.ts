@@ -9,7 +9,7 @@ test.each<[string, KeyedSpec, readonly string[]]>([
   ['excludes those workers', { unique: [{ task: 'a', includeScheduled: true }] }, []],
   ['merges nothing', { perKey: { key: 'task' } }, []],
 ])(
-  'a queue warns that workers of version 0.4.0 ignore headers when deduplicating only if that matters: a queue that %s',
+  'a queue warns about version 0.4.0 workers, which deduplicate tasks without comparing headers, only if it relies on that comparison: a queue that %s',
   (_, spec, reasons) => {
     expect(findHeaderWarnings(spec, undefined, 'old').map(({ reason }) => reason)).toEqual(reasons);
   },
@@ -20,7 +20,7 @@ test.each([
   ['a', 20, ['HeaderPreventsMerging']],
   ['removed', 20, []],
 ])(
-  'a queue warns once 20 calls of a task were not deduplicated only because a message header differed: task %s, %i calls, warnings %j',
+  'a queue warns after a differing message header has prevented the deduplication of 20 calls: the task "%s" with %i such calls gives the warnings %j',
   (task, calls, reasons) => {
     const lines = { separatedByHeader: { [task]: { header: 'sent_at', calls } } };
     expect(findHeaderWarnings({ unique: [{ task: 'a' }] }, lines, undefined).map(({ reason }) => reason)).toEqual(

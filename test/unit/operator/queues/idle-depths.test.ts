@@ -46,7 +46,7 @@ test.each([
   { why: 'a new TaskQueue', change: { queues: ['mail', 'new'] }, readings: 2 },
   { why: 'a refused check', change: { isProbeRefused: true }, readings: 2 },
 ])(
-  "the operator reads an idle queue's full state ahead of schedule only if something has changed: after $why, it does so $readings times in two polls",
+  "the operator rereads an idle queue's full state early only after a change: $why causes $readings full reads in two polls",
   async ({ change, readings }) => {
     const { world, clock } = await idleOperator();
     Object.assign(world, change);

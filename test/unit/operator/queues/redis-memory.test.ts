@@ -99,7 +99,7 @@ test.each<[string, boolean, Partial<ClientsReading>[]]>([
   ['40 s after a refusal', false, [{ rejected: 0 }, {}, {}, {}, {}, {}]],
   ['whose limit was raised', false, [{ connected: 100 }, { limit: 200, rejected: 9 }]],
 ])(
-  'the operator detects a Redis that has recently refused clients at `maxclients` (a Redis %s: %s)',
+  'the operator detects that Redis has recently refused clients because of `maxclients`: for a Redis %s, the result is %s',
   (_which, refuses, readings) => {
     let state: ClientsState | undefined;
     for (const [index, reading] of readings.entries())

@@ -35,7 +35,7 @@ test("a TaskQueue stays Ready when the storage for large results fails, and its 
   expect(verdict?.message).toMatch(/large results cannot be stored: the store is full$/);
 });
 
-test("a TaskQueue's status names the worker pool in which its `weight` has no effect", () => {
+test("a TaskQueue's status warns that its `weight` has no effect in a Celery pool on RabbitMQ, and names the pool", () => {
   const message = judgeTaskQueueReady({
     ...facts,
     isUnserved: false,

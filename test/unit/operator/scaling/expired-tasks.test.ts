@@ -21,7 +21,7 @@ test.each([
   },
 );
 
-test("a pool's status counts an expired task for a day, and only if the task expired while waiting for the pool's first worker", () => {
+test("a pool's status counts the tasks that expired while they waited for the pool to scale up from zero, and drops the count later", () => {
   const expired = new ExpiredTasks();
   const observe = (hasWorker: boolean, atMs: number) =>
     expired.observe(pool, { hasWorker, unconsumed: new Map() }, atMs);

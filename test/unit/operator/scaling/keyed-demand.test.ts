@@ -93,7 +93,7 @@ describe('for a queue with per-key limits or deduplication, the number of tasks 
     },
   );
 
-  test("is also used for a pool with workers of version 0.4.0, as long as they support the queue's settings", () => {
+  test("is computed in the same way for workers of version 0.4.0, as long as they support the queue's settings", () => {
     const own = poolOf('a');
     const sources = { ...sourcesOf({ lines: { startable: 8 } }), keyRulesVersionOf: () => 1 };
     expect(findDemand(own, [own], sources)).toMatchObject({ waiting: 8 });
@@ -103,7 +103,7 @@ describe('for a queue with per-key limits or deduplication, the number of tasks 
     { version: 0, spec: mutex },
     { version: 1, spec: { perKey: { ...mutex.perKey, strictOrder: true } } },
   ])(
-    "is assigned to the pool whose workers support the queue's settings, while an older pool (feature version $version) keeps one pod",
+    "is only one for a pool whose workers are too old for the queue's settings (feature version $version), while a newer pool scales for all tasks",
     ({ version, spec }) => {
       const pools = [poolOf('a'), poolOf('b')];
       const sources = {
@@ -123,7 +123,7 @@ describe('for a queue with per-key limits or deduplication, the number of tasks 
     expect(findDemand(own, [own], { ...sources, reading })).toMatchObject({ waiting: 1 });
   });
 
-  test('is computed as if all tasks that are forecast but not yet sent had the same key', () => {
+  test('grows by at most one for tasks that are expected but not yet sent, since they may all have the same key', () => {
     const own = poolOf('a');
     expect([...findQueueCapacities(own, [own], sourcesOf({ lines: {} })).values()]).toEqual([
       { elsewhere: 0, maxStarts: 1 },
@@ -135,7 +135,7 @@ test.each([
   [0, false],
   [1, true],
 ])(
-  'a queue with `perKey` limits is stalled only if tasks that may start are not taken (%i such tasks, stalled: %s)',
+  'a queue with `perKey` limits is reported as stalled only if the limits allow a waiting task to start (allowed tasks: %i, stalled: %s)',
   (startable, isStalled) => {
     let nowMs = 0;
     const stalled = new StalledQueues(() => nowMs);
@@ -162,7 +162,7 @@ test.each([
   },
   { why: 'does not exist', state: { state: 'Failed', failure: { reason: 'ConnectionNotFound' } }, stay: false },
 ])(
-  "per-key limits in Redis that no TaskQueue of this namespace sets are kept only if another namespace's queue may use them (kept: $stay): its connection $why",
+  "a queue's leftover per-key limits stay in Redis only if a same-named TaskQueue of another namespace may use them: kept is $stay if its connection $why",
   ({ state, stay }) => {
     const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
     const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };

@@ -101,7 +101,7 @@ describe('when a pool starts pods ahead of expected tasks (`startAhead`) and the
     expect(live(50, (second) => ({ ...pipeline(second), isUnwritten: second < 40 })).sizes).toEqual(['41: 1']);
   });
 
-  test('the early pod is recorded as used even if its task starts and ends between two polls of the queue', () => {
+  test('the pod that started early is recorded as having run a task, even if the task starts and ends between two polls of the queue', () => {
     const { sizes, outcomes } = live(200, (second) =>
       second < 90 ? pipeline(second) : { taken: Number(second > 92) },
     );
@@ -177,7 +177,7 @@ describe('when a pool starts pods ahead of expected tasks (`startAhead`) and the
     expect(shown).toBeUndefined();
   });
 
-  test('no pod starts for a task that is already overdue when it is first expected', () => {
+  test('no pod starts early for an expected task that is already overdue', () => {
     expect(live(100, (second) => ({ expected: [work(second + 5, { isLate: true })] })).sizes).toEqual([]);
   });
 });

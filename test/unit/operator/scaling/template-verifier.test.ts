@@ -97,7 +97,7 @@ describe("the operator's check of whether a pool's pod template works", () => {
   });
 
   test.each([false, true])(
-    'emits one Event for a failed template, and keeps the cause in the status at zero pods (with changes of leader: %s)',
+    "emits one Event for a failed template, and keeps the cause in the pool's status after its pods are gone (leader changes in between: %s)",
     (restarts) => {
       const { seen, events } = follow([{ pods: [crashing('a')] }, { pods: [crashing('a', 3)] }, {}], restarts);
       expect(events).toEqual(['Warning TemplateFailed']);

@@ -95,7 +95,7 @@ test.each([
   [1_200, { maxRunning: 500 }],
   [1_200, { workflowAfter: '10s' }],
 ])(
-  'Workflows start without waiting for a whole burst of canvases to be read if it is small, or the queue sets `maxRunning` or `workflowAfter`: %i canvases, %j',
+  'Workflows start while a burst of canvases is still being read if the burst is small or the queue sets `maxRunning` or `workflowAfter`: %i canvases, settings %j',
   async (waiting, canvases) => {
     const { read, reconcile } = operatorWith(canvases);
     await read(waiting);

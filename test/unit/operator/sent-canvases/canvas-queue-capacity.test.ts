@@ -66,7 +66,7 @@ test.each([
   },
 );
 
-test("a run whose child canvases use its place under the queue's `maxRunning` limit admits no other child until all of those have ended", () => {
+test('a run that lends its `maxRunning` slot to a nested canvas cannot lend it again until that canvas and all its descendants have ended', () => {
   const lent = new PermitLoans();
   lent.lend('outer', 'middle');
   lent.lend('middle', 'inner');
@@ -76,7 +76,7 @@ test("a run whose child canvases use its place under the queue's `maxRunning` li
   expect(lent.isFree('outer')).toBe(true);
 });
 
-test('the operator uses bounded memory to search backlogged queues for canvases sent by running tasks, and a queue warns if its search was incomplete', async () => {
+test("the operator's search of a queue's backlog for canvases sent by running tasks stops at a memory limit, and the queue's status then warns", async () => {
   const deps = {
     config: { memoryBytes: 16_000 },
     timers: { nowMs: () => 0 },

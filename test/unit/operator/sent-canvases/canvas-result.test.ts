@@ -45,7 +45,7 @@ describe.for([
   { state: 'Cancelled', end: 'REVOKED' },
 ])('the Celery result of a canvas whose run ended as $state', ({ state, end }) => {
   test.for([0, 1, 2].flatMap((retries) => [false, true].map((isRevoked) => ({ retries, isRevoked }))))(
-    'is not overwritten with stale progress by an operator that resumes after a pause: $retries retries, revoked $isRevoked',
+    'is not overwritten with stale progress by an operator that was frozen and resumes (retries of the run: $retries, revoked: $isRevoked)',
     async ({ retries, isRevoked }) => {
       const { show } = site();
       expect(await show(canvas(retries, { state, finishedAt }))).toBe(end);

@@ -93,7 +93,7 @@ test('the cancellation of a run that is stored only in Redis is written again af
   }
 });
 
-test('workflow runs that exist only in Redis, and that the operator gives up during a Redis outage, are deleted when it reconnects', async () => {
+test('a workflow run without a Workflow object that the operator abandons during a Redis outage is deleted from Redis after the operator reconnects', async () => {
   const store = new MemoryCanvasRunStore();
   await add(await operate(store), 'a');
   const shelf = new LiveCanvasRuns({
@@ -113,7 +113,7 @@ test('workflow runs that exist only in Redis, and that the operator gives up dur
   expect(await store.uids()).toEqual([]);
 });
 
-test('garbage collection keeps the state of a run that has no Workflow object if Redis still lists the run, or if that Redis cannot be read', async () => {
+test('garbage collection keeps the state of a run without a Workflow object while the run is still registered in Redis, or while Redis is unreachable', async () => {
   const store = new MemoryCanvasRunStore();
   const runs = await operate(store);
   await Promise.all([add(runs, 'ended'), add(runs, 'live')]);

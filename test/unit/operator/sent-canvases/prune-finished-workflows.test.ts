@@ -9,7 +9,7 @@ const ended = (name: string, second: number, spec: object = { ttlAfterFinished: 
     status: { state: 'Succeeded', finishedAt: `2027-01-01T00:00:0${second}Z` },
   }) as unknown as Workflow;
 
-test("beyond the retention limit, the oldest finished Workflows of clients' canvases are deleted, but none that is marked to be kept", () => {
+test('when too many finished Workflows were created from Celery canvases, the oldest are deleted, except those that are marked to be kept', () => {
   const running = { ...ended('runs', 0), status: { state: 'Running' } } as unknown as Workflow;
   const all = [ended('new', 9), ended('old', 1), running, ended('kept', 0, {}), ended('older', 0), ended('newer', 8)];
   const names = (most: number): readonly string[] => workflowsToPrune(all, most).map(({ metadata }) => metadata.name);

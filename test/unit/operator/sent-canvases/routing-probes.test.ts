@@ -25,7 +25,7 @@ function waitUntil(
   for (let nowMs = fromMs; nowMs < untilMs; nowMs += 10_000) inquiries.next(pools, nowMs);
 }
 
-test("to learn a Celery app's task routes, the operator starts a pod in an empty pool again for a new canvas, or an hour after a failed try", () => {
+test("if the operator fails to start a pod to read a Celery app's task routes, it tries again after an hour", () => {
   const inquiries = new RoutingProbes();
   inquiries.next([cpu], 0);
   expect(inquiries.next([cpu], podStartTimeoutMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
@@ -35,7 +35,7 @@ test("to learn a Celery app's task routes, the operator starts a pod in an empty
   expect(inquiries.next([cpu], gaveUpAtMs + probeRetryIntervalMs)).toEqual({ waitsFor: cpu.pool, isNew: true });
 });
 
-test("to learn an app's task routes, the operator starts a pool without GPUs first, the next pool after a timeout, and finally gives up", () => {
+test("to read a Celery app's task routes, the operator first starts a pod in a pool without GPUs, and tries a GPU pool only after a timeout", () => {
   const inquiries = new RoutingProbes();
   expect(inquiries.next([gpu, cpu], 0)).toEqual({ waitsFor: cpu.pool, isNew: true });
   waitUntil(inquiries, [gpu, cpu], [0, podStartTimeoutMs]);
@@ -50,7 +50,7 @@ test("to learn an app's task routes, the operator starts a pool without GPUs fir
   });
 });
 
-test("a ready pod that does not report its Celery app's task routes delays the start of canvases only once", () => {
+test("if a ready pod does not report its Celery app's task routes in time, later canvases do not wait for that pool again", () => {
   const inquiries = new RoutingProbes();
   const ready = silent('cpu', {}, { hasReadyPod: true });
   expect(inquiries.next([ready], 0)).toHaveProperty('waitsFor');

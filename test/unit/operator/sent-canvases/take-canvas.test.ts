@@ -101,7 +101,7 @@ test("if the API call that creates a canvas's Workflow gets no answer, the opera
   expect([created.length, added]).toEqual([2, []]);
 });
 
-test('a canvas counts against the limit on total canvas size by the size of its Workflow, even if its Celery message is much smaller', () => {
+test('the limit on the total size of canvases counts the size of the resulting Workflow, even if the Celery message is much smaller', () => {
   const members = Array.from({ length: 15 }, () => sig('a'));
   const text = runMessage({ ...group(members), args: ['x'.repeat(100_000)] });
   expect(largeBytesOf(workflowOf(readCanvas(text, canvasParseContext)))).toBeGreaterThan(1_500_000);
@@ -117,7 +117,7 @@ test.each([
   { count: 2, room: { bound: undefined, workflows: 98 } },
   { count: 3, room: { bound: 'TooManyBytes', workflows: 0, engineRuns: 0, runs: Infinity } },
 ])(
-  'a queue accepts no more canvases once its running ones are too large in total: $count of 45 MiB leave room for $room.workflows Workflows',
+  'a queue accepts no more canvases once its running ones are too large in total: with $count running canvases of 45 MiB, it accepts $room.workflows more',
   async ({ count, room }) => {
     const all = Array.from({ length: count }, () => sized(45 * mib));
     const workflows = {

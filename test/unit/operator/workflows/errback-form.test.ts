@@ -14,7 +14,7 @@ test.each([
   { workers: 'a TypeScript pool', pools: [poolOf('TypeScript'), poolOf('Celery', 'other')], carries: false },
   { workers: 'both, while one replaces the other', pools: [poolOf('TypeScript'), poolOf('Celery')], carries: true },
 ])(
-  'the operator wraps an errback in a message that unmodified Celery workers can run only if they may consume the queue (for $workers: $carries)',
+  'the operator sends errbacks in a Celery-compatible wrapper message only to queues that Celery workers may consume: for $workers, wrapping is $carries',
   ({ pools, carries }) => {
     const found = new NamespaceRoutes([queue], pools).find({ task: 'on_fail', queue: 'work' });
     expect(found).toMatchObject({ carriesErrbacks: carries });

@@ -9,7 +9,7 @@ test.each([
   { what: 'was deleted', now: undefined, forgotten: ['old'] },
   { what: 'was created again', now: workflow('new'), forgotten: ['old'] },
 ])(
-  'the operator forgets its earlier status writes for a waiting Workflow only once that object is gone: it forgets $forgotten if the Workflow $what',
+  'the operator drops its cached status of a waiting Workflow only when that object is gone: it drops the UIDs $forgotten if the Workflow $what',
   async ({ now, forgotten }) => {
     const forgot: string[] = [];
     const writer = { writeIfDue: () => Promise.resolve({ written: false }), forget: (uid: string) => forgot.push(uid) };

@@ -95,7 +95,7 @@ test("the cached summary of a large Workflow keeps `showResult: false`, so that 
   expect(showsResult(trimWorkflow(workflowWith({ spec: { ...large, showResult: false } })))).toBe(false);
 });
 
-test('the cached summary of a large Workflow tells whether a client sent it, and which signals and templates it awaits', () => {
+test('the cached summary of a large Workflow still shows that it came from a Celery canvas, that it awaits a signal, and which templates it needs', () => {
   const whole = workflowWith({
     spec: { celeryCanvas: text, template: { name: 'report' } },
     status: { home, state: 'WaitingForSignal', waitingFor: [many] },

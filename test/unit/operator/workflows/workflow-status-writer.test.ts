@@ -125,7 +125,7 @@ describe("a field that is in a Workflow's status but missing from the operator's
     expect(await leftAfter({ state: 'ConnectionNotReady' })).toEqual(fields.filter((field) => field !== 'blockedBy'));
   });
 
-  test('is removed when the Workflow ends because its data was lost, if the field describes ongoing progress', async () => {
+  test('is removed if it describes ongoing progress, such as `expectedEnd`, and the Workflow ends in the state DataLost', async () => {
     const left = await leftAfter({ state: 'DataLost', finishedAt: startedAt });
     expect(fields.filter((field) => !left.includes(field))).toEqual([
       'blockedBy',
