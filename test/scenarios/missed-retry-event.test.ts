@@ -10,7 +10,7 @@ test.each([
   { holder: 'its worker says that it rests', note: 'Retrying', ends: 'Retrying' },
   { holder: 'a worker runs it again', note: 'Begun', ends: 'Running' },
 ])(
-  "an operator that missed a task's RETRY event finds the task's true state from the worker's record: the state is $ends if $holder",
+  "after missing a task's RETRY event, the operator still shows the task as $ends if $holder",
   async ({ note, ends }) => {
     const world = new RunWorld();
     const before = await world.engine();

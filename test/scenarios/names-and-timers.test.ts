@@ -46,7 +46,7 @@ describe('a reference to a workflow step by its name', () => {
       when: '!has(steps.it.result)',
     },
   ])(
-    'has the state Failed in `when` conditions, and gives null as an argument, if that step failed with `onFailure: Continue`: $why',
+    'reports the state Failed and no result value if that step failed with `onFailure: Continue`: $why',
     async ({ element, when }) => {
       const told = { task: 'told', when: `steps.it.state == 'Failed' && ${when}` };
       const { calls } = await ran({

@@ -145,7 +145,7 @@ describe('a map within a map', () => {
     expect([(await seen(world, driver)).root, world.waiting]).toEqual(['Cancelled', []]);
   });
 
-  test("reruns the step that made an inner map's list, after Redis has lost that list, only for outer items that are unfinished", async () => {
+  test("recomputes an inner map's list of items after Redis has lost it, but only for unfinished outer items", async () => {
     const world = new RunWorld();
     const spec = customers(['a', 'b'], { countdown: '1s' });
     const engine = await world.engine();
@@ -235,7 +235,7 @@ describe('the limit on the total number of map items in a workflow', () => {
     expect(await polled(400, 360)).toMatchObject({ state: 'Succeeded', done: 401 });
   });
 
-  test("is not the limit that too many loop iterations exceed: that error advises lowering the loop's `maxTimes`", async () => {
+  test('is separate from the limit on loop iterations, whose error advises lowering `maxTimes`', async () => {
     expect((await polled(100, 10_000)).failures?.[0]?.message).toContain(
       'exceeds 2000000; lower spec.chain[1].map.each.repeat.maxTimes',
     );

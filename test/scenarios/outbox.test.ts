@@ -137,7 +137,7 @@ describe('a task message whose publishing the broker has not confirmed', () => {
     { of: 'no queue that is known today', queues: [], left: { waiting: 1, revoked: 1 } },
   ];
   test.each(queuesOfThatDay)(
-    'is still cleaned up after its run has ended, by the next operator once the broker answers again (message in $of)',
+    'is removed or revoked by a restarted operator, even after its run has ended (the message is in $of)',
     async (row) => {
       const world = new ApartWorld();
       const lost = flaky(world);
@@ -274,7 +274,7 @@ test('a task message whose `waitLimit` passes while it is being published is rem
   expect(world.waiting).toEqual([]);
 });
 
-test('a workflow retried with `retryFailed` keeps its limit on queued messages when the cleanup of its earlier messages finishes late', async () => {
+test("a workflow retried with `retryFailed` does not overfill its queue when a slow broker finishes removing the workflow's old messages", async () => {
   const world = new ApartWorld();
   world.slots = 1;
   world.broker = 'Hangs';
@@ -341,7 +341,7 @@ describe('when the broker delivers a message to a worker before confirming the p
     expect(driver.run.outbox.messages).toHaveLength(1);
   });
 
-  test("does not send a chain's next step until the broker confirms the other messages that were published in the same batch", async () => {
+  test("holds back a chain's next step while another message of the same published batch is still unconfirmed", async () => {
     const { world, work } = await unconfirmed({ group: [{ chain: three.group }, { task: 'd' }] });
     await work(0);
     expect(world.hanging).toHaveLength(1);

@@ -76,7 +76,7 @@ describe('task results that the operator has not processed yet', () => {
     expect(read.length).toBeGreaterThan(20);
   });
 
-  test('are evicted from memory if their run is stalled, so that other runs can continue', async () => {
+  test("are evicted from memory if their run's state cannot be saved, so that other runs can continue", async () => {
     const world = new RunWorld();
     const { results } = watched(world);
     const engine = await world.engine({ results, unprocessedResultBytes });
@@ -181,7 +181,7 @@ test.each([
   { what: 'is logged as a warning', isClosed: false, warned: ['could not poll for task results; trying again'] },
   { what: 'is not logged as a warning if the engine was closed meanwhile', isClosed: true, warned: [] },
 ])(
-  "a failed poll for task results is logged only while the operator's workflow engine is running: the failure $what",
+  'when a poll for task results fails, the operator warns unless it is shutting down: the failure $what',
   async ({ isClosed, warned }) => {
     const world = new RunWorld();
     const { results } = watched(world);

@@ -96,7 +96,7 @@ describe("a map whose input refers to an earlier step's result by name", () => {
       name: 'it',
       type: 'NotAList',
     },
-  ])('fails if the reference gives no list: $type for `$name`', async ({ before, name, type }) => {
+  ])('fails with $type if the reference `$name` does not give a list', async ({ before, name, type }) => {
     const run = await ran(before, doubled(name));
     expect(run.failures).toContainEqual(expect.objectContaining({ path: 'spec.chain[1]', type }));
   });

@@ -157,14 +157,14 @@ describe('a `maxFailures` that is given in items, such as "4 items"', () => {
     { maxFailures: '1 item', bad: [0, 4], map: { task: 'check' }, says: '2 of 10 items failed' },
     { maxFailures: '4 items', bad: [0], map: { task: 'check', chunk: 5 }, says: '5 of 10 items failed' },
   ])(
-    'decides whether a map fails by counting items, not batches: $maxFailures with failing items $bad gives $says',
+    'counts items instead of batches: with the limit $maxFailures and failing items $bad, the status says $says',
     async ({ maxFailures, bad, says, map = { task: 'checkAll', batch: 4 } }) => {
       const { run } = await ran({ map: { ...map, range: 10, maxFailures } }, ...bad);
       expect(run.message).toContain(says);
     },
   );
 
-  test('counts only those items of a failed batch that had no cached result, and `retryItems` reruns just those items', async () => {
+  test('does not count the items of a failed batch that already had a cached result', async () => {
     const [cache, calls] = [newCache(), [] as number[][]];
     let bad = 3;
     const checkAll = (values: number[]): number[] => {

@@ -77,7 +77,7 @@ describe('retrying a workflow with `retryFailed`', () => {
     expect([root, names]).toEqual(['Succeeded', ['a', 'clean', 'b', 'clean']]);
   });
 
-  test('does not make the operator busy-loop until the new deadline if the retry begins in the same instant as the failure', async () => {
+  test('does not make the operator busy-loop if the retry begins in the same instant as the failure', async () => {
     const { world, driver } = await begun({ task: 'a' });
     await world.fail(world.take());
     const after = vi.spyOn(world.clock, 'after');
@@ -240,18 +240,21 @@ describe('a custom state that a task has reported', () => {
       spec: { task: 'a' },
       next: (world: RunWorld, driver: RunDriver) => configure(world, driver, { retryFailed: 1 }),
     },
-  ])("disappears from the Workflow's status once the task is retried (as a new $why)", async ({ spec, next }) => {
-    const { world, driver } = await begun(spec);
-    const first = world.take();
-    await tell(world, first, 'LOADING');
-    expect((await seen(world, driver)).status.steps).toMatchObject([{ report: 'LOADING', progress: '3' }]);
-    await world.fail(first);
-    await next(world, driver);
-    const second = world.take();
-    await tell(world, second, 'STARTED');
-    await tell(world, first, 'LOADING');
-    expect((await seen(world, driver)).status.steps?.[0]).not.toHaveProperty('report');
-    await tell(world, second, 'SAVING');
-    expect((await seen(world, driver)).status.steps).toMatchObject([{ report: 'SAVING' }]);
-  });
+  ])(
+    "disappears from the Workflow's status once the task is retried, automatically or with `retryFailed` (a new $why)",
+    async ({ spec, next }) => {
+      const { world, driver } = await begun(spec);
+      const first = world.take();
+      await tell(world, first, 'LOADING');
+      expect((await seen(world, driver)).status.steps).toMatchObject([{ report: 'LOADING', progress: '3' }]);
+      await world.fail(first);
+      await next(world, driver);
+      const second = world.take();
+      await tell(world, second, 'STARTED');
+      await tell(world, first, 'LOADING');
+      expect((await seen(world, driver)).status.steps?.[0]).not.toHaveProperty('report');
+      await tell(world, second, 'SAVING');
+      expect((await seen(world, driver)).status.steps).toMatchObject([{ report: 'SAVING' }]);
+    },
+  );
 });

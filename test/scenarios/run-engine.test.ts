@@ -38,7 +38,7 @@ describe('a workflow run', () => {
     expect(await rootResult(world, driver)).toBe(6);
   });
 
-  test("publishes no task until the operator's controller gives the go-ahead for the run", async () => {
+  test('publishes no task after it is loaded until the Workflow controller tells it to start', async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
     await world.clock.advance(10_000);
@@ -48,7 +48,7 @@ describe('a workflow run', () => {
     expect(world.waiting).toHaveLength(1);
   });
 
-  test('is evaluated only once by the operator, however often the controller repeats its go-ahead for the run', async () => {
+  test('reports only one state change when the Workflow controller tells it twice to start', async () => {
     const world = new RunWorld();
     const driver = await world.beginUnreleased(await world.engine(), chain);
     let looks = 0;
@@ -252,7 +252,7 @@ describe('a workflow task whose message is missing from the broker', () => {
     { where: 'one that is gone', now: { reason: 'NoQueue', message: 'no TaskQueue takes task add' } },
   ];
   test.each(whereItWent)(
-    'fails with NoResult, and is not resent, if its worker recorded that it ended without a result (queue: $where)',
+    'fails with NoResult instead of being resent if its worker reported that it ended without a result (its queue is $where)',
     async ({ now }) => {
       const world = new RunWorld();
       const { router } = world;

@@ -158,7 +158,7 @@ test('a result up to the message size limit passes to the next step, and one byt
   await expect(rawMessagesOf(plan, {}, 'x'.repeat(most + 1))).rejects.toThrow("'Failed'");
 });
 
-test('a task that is followed by a group of chains gets their task ids in its headers, unless the ids exceed the header size limit', () => {
+test("a task's headers list the task ids of the group of chains that follows it, unless the list would exceed the header size limit", () => {
   const member = (at: number) => chain(['a', 'b'].map((id) => sig(id, [], { options: { task_id: `${id}${at}` } })));
   const toldOf = (count: number, mostBytes: number): unknown => {
     const plan = planOf(sent(chain([sig('first'), group(times(count, member), { task_id: 'all' })])));
@@ -174,7 +174,7 @@ test('a task that is followed by a group of chains gets their task ids in its he
   expect(toldOf(100, 2_000)).toEqual({ chain: 1, chain_ids: '["all"]' });
 });
 
-test("in a Celery client's canvas, intermediate results above the queue's size threshold are stored outside Redis, but the final result only above 1 MiB", async () => {
+test("the final result of a Celery client's canvas stays in Redis up to 1 MiB, even if the queue sets a lower limit for intermediate results", async () => {
   const messages = await messagesOf(sent(chain([sig('a'), sig('b')])), { valuesAbove: 1_000 });
   expect(messages.map(({ headers }) => headers.get('arpeggio_values_above'))).toEqual(['1000', '1048576']);
 });

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { signalRowsOf } from '#core/workflow/status/signal-rows.ts';
 import { ComposedRun } from './composed-run.ts';
 
-test("a Workflow's status shows the value sent to a `wait` step only if it is a boolean or enum value, and results are not hidden", async () => {
+test("a Workflow's status can show a boolean or enum value that was sent to a `wait` step, but never free text", async () => {
   const size = { wait: 'size', type: 'string', enum: ['s', 'm'] };
   const run = await ComposedRun.begin({ group: [{ wait: 'ok', type: 'boolean' }, size, { wait: 'token' }] });
   for (const [name, value] of Object.entries({ ok: false, size: 'm', token: 'secret' })) await run.signal(name, value);

@@ -20,7 +20,7 @@ async function shipped(run: ComposedRun): Promise<unknown> {
 }
 
 describe('a signal (external input) for a `wait` step without `keepSignal`', () => {
-  test('is rejected as too late once its attempt of the retried step has failed, but is accepted if it names the next attempt', async () => {
+  test('is rejected as too late after an attempt of a retried step has failed, unless the sender names the next attempt', async () => {
     const run = await ComposedRun.begin({ ...order(), retry });
     await run.signal('paid', 40);
     expect(await run.signal('paid', 40, { pass: 2 })).toMatchObject({ refusal: 'Invalid' });
@@ -43,7 +43,7 @@ describe('a signal (external input) for a `wait` step without `keepSignal`', () 
     expect(whyOf(run)).toMatch(/the signal paid \(pass 1\) that ada sent at \S+ was dropped unused/);
   });
 
-  test('is still reported by `kubectl arpeggio why` as dropped unused in one failed map item, although forty other items got signals later', async () => {
+  test('that a failed map item never used is reported by `kubectl arpeggio why`, even among forty other signals', async () => {
     const run = await ComposedRun.begin({ map: { range: 41, each: { ...order(), retry } } });
     for (let nth = 0; nth <= 40; nth += 1) await run.signal('paid', 40, { item: [nth] });
     await run.fail();
@@ -93,7 +93,7 @@ describe('a signal (external input) for a `wait` step with `keepSignal`', () => 
   );
 
   test.each(['the clean-up', 'the backoff', 'the next attempt'])(
-    'reaches the retried step, although the sender names no attempt number, when it is sent during %s',
+    'reaches the next attempt of a retried step without naming that attempt, when it is sent during %s',
     async (time) => {
       const run = await ComposedRun.begin({ chain: [{ ...keeping, retry, finally: [{ task: 'release' }] }] });
       await run.succeed('reserved');
@@ -107,7 +107,7 @@ describe('a signal (external input) for a `wait` step with `keepSignal`', () => 
     },
   );
 
-  test('goes to the next attempt if it arrives after `waitLimit` while no operator runs', async () => {
+  test("is kept for the step's next attempt if it arrives after `waitLimit` has passed while the operator is down", async () => {
     const run = await ComposedRun.begin({ ...keeping, retry });
     await run.succeed('reserved');
     run.engine.close();
@@ -118,7 +118,7 @@ describe('a signal (external input) for a `wait` step with `keepSignal`', () => 
     expect(await shipped(run)).toEqual([40]);
   });
 
-  test('is used by only one attempt of a retried step, whether the sender gave a value or declined', async () => {
+  test('is not reused by the next attempt of a retried step once an attempt has consumed it', async () => {
     const run = await ComposedRun.begin({ ...keeping, retry });
     await run.signal('paid', undefined, { failure: 'declined' });
     await run.succeed('reserved');

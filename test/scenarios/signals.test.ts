@@ -106,7 +106,7 @@ describe('a `wait` step, which pauses a workflow until an external signal arrive
     expect(run.world.take().task).toBe('publish');
   });
 
-  test('rejects a signal after `waitLimit` and keeps an earlier signal, even while no operator runs', async () => {
+  test('accepts a signal before `waitLimit` and rejects a signal after it, even while the operator is down', async () => {
     const [late, early] = [await waiting(), await waiting()];
     for (const run of [late, early]) run.engine.close();
     await early.send('ok', true);

@@ -93,9 +93,9 @@ const stages: readonly {
 describe.each([
   { what: 'a cancel', settings: { cancel: true }, reason: 'Cancelled', state: 'Cancelled' },
   { what: 'a deadline', settings: { deadlineMs: 1 }, reason: 'DeadlineExceeded', state: 'Failed' },
-])('$what ends a workflow run', ({ settings, reason, state }) => {
+])('when $what stops a workflow run', ({ settings, reason, state }) => {
   test.each(stages)(
-    "and the run's errback and `finally` task are still called, if the run was $stage",
+    "the run's errback and `finally` task are still called (the run was $stage)",
     async ({ spec, until, settings: given = {}, slots, runs = [] }) => {
       const world = new RunWorld();
       world.slots = slots ?? 1_000;
@@ -117,7 +117,7 @@ describe.each([
     },
   );
 
-  test('with its outcome unchanged if its steps have succeeded and only callbacks and `finally` tasks are left to run', async () => {
+  test('the run still succeeds if only its callbacks and `finally` tasks were left to run', async () => {
     const { world, driver } = await begun({ task: 'a', link: [{ task: 'linked' }], finally: [{ task: 'clean' }] });
     await world.succeed(world.take(), 1);
     await configure(world, driver, settings);
@@ -158,7 +158,7 @@ describe('the outcome of a cancelled run does not change', () => {
 
 describe('a suspended workflow run', () => {
   test.each(stages.filter(({ stage }) => !stage.includes('held back') && !stage.includes('waiting in')))(
-    'sends no task until it is resumed, and then succeeds, when it was $stage',
+    'sends no task until it is resumed, and then succeeds (suspended while $stage)',
     async ({ spec, until }) => {
       const { world, driver } = await begun(spec);
       await until(world);

@@ -90,7 +90,7 @@ describe("a task's `rateLimit` in the `runWorkflow` test harness", () => {
     expect(times(run.calls)).toEqual([0, 1, 10, 11, 20, 21]);
   });
 
-  test('counts a chunk of a map as one call for each of its items', async () => {
+  test('delays the next chunk of a map as if each item of the previous chunk were a separate call', async () => {
     const spec = { map: { task: 'limited', over: [1, 2, 3, 4, 5, 6], chunk: 3 } };
     const run = await runWorkflow(spec, { tasks: { limited: limited('6/m') } });
     expect(times(run.calls)).toEqual([0, 30]);

@@ -159,7 +159,7 @@ test.each([
   },
 );
 
-test("passing a map's item to a template parameter is rejected with a suggested workaround, and that workaround passes the item's values unchanged", async () => {
+test("passing a map's item directly to a template parameter is rejected, and the error suggests a workaround that works", async () => {
   const sync =
     '{ parameters: [{ name: days, type: integer, default: 7 }], task: give, immutable: true, args: [{ $parameter: days }] }';
   const step = '{ template: { name: sync, parameters: { days: { $result: item.days } } } }';

@@ -19,7 +19,7 @@ function storeWith({ store }: RunWorld, changes: Partial<RunStore>): RunStore {
 }
 
 describe("a change to a run's state that Redis has not acknowledged", () => {
-  test('is left out of the in-memory copy of the run that the operator keeps when it stops processing runs', async () => {
+  test('is not part of the in-memory backup of the run that the operator keeps when it stops processing runs', async () => {
     const world = new RunWorld();
     let hangs = false;
     const advance: RunStore['advance'] = (...given) =>
@@ -75,7 +75,7 @@ describe("a change to a run's state that Redis has not acknowledged", () => {
   });
 });
 
-test("a run that Redis has lost is eventually restored, even if other operators' takeovers make Redis reject the write several times", async () => {
+test('the operator keeps trying to restore a run that Redis has lost, even if Redis rejects several writes as coming from a former leader', async () => {
   const world = new RunWorld();
   let refusals = 7;
   const restore: RunStore['restore'] = (...given) => {

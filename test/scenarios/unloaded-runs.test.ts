@@ -18,7 +18,7 @@ async function unloaded(count: number) {
   return { world, woken };
 }
 
-test('after Redis is flushed, the operator wakes each waiting run that it had unloaded from memory once, and then stops polling those runs', async () => {
+test('after Redis is flushed, the operator schedules one reload for each waiting run that it had unloaded from memory', async () => {
   const { world, woken } = await unloaded(30);
   world.store.revert();
   await world.clock.advance(6_000);
@@ -55,7 +55,7 @@ test.each([
   { before: 'its task is due', pools: [], minutes: 59 },
   { before: 'a pool starts a pod ahead', pools: [{ spec: { autoscaling: { startAhead: '20m' } } }], minutes: 39 },
 ])(
-  'a run that the operator unloaded from memory during a countdown is reloaded a minute before $before',
+  "a run that is unloaded from the operator's memory during a long countdown is reloaded one minute before $before",
   async ({ pools, minutes }) => {
     const run = await ComposedRun.begin(late);
     const scheduled = () => [...(run.engine.scheduled()?.values() ?? [])];

@@ -71,7 +71,7 @@ describe.each(otherServers)('on the Redis-compatible server %s', (name) => {
     expect(describeRedisFailure(address, error)).toMatchObject({ reason: 'WritesRefused' });
   });
 
-  test('results are still stored up to a small margin above `maxmemory`, and fixed-size writes such as counters always succeed', async () => {
+  test('results are accepted up to a small margin above `maxmemory` and then refused, while a counter can still be incremented', async () => {
     const own = client();
     await own.setrange('ballast', 20_000_000, 'x');
     const limit = Number(/used_memory:(\d+)/.exec(await own.info('memory'))?.[1]) - 500_000;

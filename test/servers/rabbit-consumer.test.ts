@@ -208,7 +208,7 @@ describe('a worker on RabbitMQ', () => {
     expect(await other.claim(1)).toEqual([]);
   });
 
-  test('does not record a message that it is requeueing as still in progress in Redis, so another worker can take the message', async () => {
+  test('lets another worker take a message that it requeues, even if it checks Redis for lost messages at that moment', async () => {
     const { queue, client, transport, open } = await place();
     const [worker, other] = [await open('pod-l'), await open('pod-m')];
     await transport.publish([message(queue, 'l1')]);
@@ -252,7 +252,7 @@ describe('a worker on RabbitMQ', () => {
     ['with a result', {}],
     ['without a result', { results: [], endsWithoutProof: true }],
   ])(
-    'drops a message that arrived as the connection broke, if another worker has finished the redelivered copy %s',
+    'does not run a message received just before a disconnect if another worker has already finished its redelivered copy %s',
     async (_how, end) => {
       const { queue, transport, open, left } = await place();
       const [worker, other] = [await open('pod-v'), await open('pod-w')];

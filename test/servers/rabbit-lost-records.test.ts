@@ -99,7 +99,7 @@ describe('when Redis loses its record of a RabbitMQ message that a worker is run
   });
 });
 
-test('a task whose completion was lost in a Redis failover runs again after the reconnect, and its in-progress entry is then removed', async () => {
+test('a task runs again on the same worker if a Redis failover loses the record of its completion', async () => {
   await redis.client().flushall();
   const { worker, delivery, client } = await holderOf('fail-over');
   const replica = redis.client().multi().flushall();
@@ -126,7 +126,7 @@ function delayed(client: Redis, until: Promise<unknown>): Redis {
   return Object.assign(client, { call: later });
 }
 
-test('a worker does not mark a RabbitMQ message as in progress again if the task ends while the worker is checking Redis for lost messages', async () => {
+test('a worker that checks Redis for lost messages just as a task ends does not record the finished task as in progress again', async () => {
   const queue = 'late';
   const ended = Promise.withResolvers<undefined>();
   const transport = openAmqp({ address: rabbit.address, name: 'test' });

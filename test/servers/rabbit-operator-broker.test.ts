@@ -36,7 +36,7 @@ test("a dead Celery worker's message is republished to RabbitMQ only once, even 
   expect(await waiting()).toBe(1);
 });
 
-test('a message that a Celery worker left in Redis for requeueing is republished to RabbitMQ, even if no pod has gone', async () => {
+test('the operator republishes to RabbitMQ a message that a Celery worker left in Redis for requeueing, without waiting for a pod to terminate', async () => {
   const { broker, client, waiting } = await open();
   await client.rpush(keys.toRepublish, message(queue, 'a').text);
   await broker.readDepths({ queues: [queue], podUids: [] });

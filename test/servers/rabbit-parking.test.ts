@@ -125,7 +125,7 @@ describe.concurrent.each(['classic', 'quorum'] as const)(
       expect(idsOf(await claimAll(one, 200))).toBe(numbered(200));
     });
 
-    test('drops redelivered copies of messages that are already moved, running or ended, but not a new call with an old id', async () => {
+    test('drops a redelivered copy of a message that was already moved, but accepts a new call that reuses the task id', async () => {
       const { send, tendUntil, parkUnacknowledged, worker, client, keys, queue } = await lab({}, { type });
       await send('a1 a2 a3');
       // The worker must not get the copies before it has taken the messages.
@@ -204,7 +204,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     ['count if its TaskQueue has them too', { maxPriority: 5 }, 'a3 a4 a2 a1', true],
     ['do not count otherwise', {}, 'a1 a2 a3 a4', true],
   ])(
-    'message priorities apply only if the queue supports them: priorities %s',
+    'messages are ordered by priority only if the RabbitMQ queue has a maximum priority: priorities %s',
     async (_name, wish, order, isWished) => {
       const { queue, broker, send, tendUntil, worker } = await lab({}, wish);
       if (isWished) await broker.prepare({ queue, ...wish });
@@ -216,7 +216,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     },
   );
 
-  test('a periodic task that beat sent twice is stored in Redis only once, and so is a redelivered message with a future eta', async () => {
+  test('a duplicate of a periodic task, or of a message with a future eta, is not stored in Redis a second time', async () => {
     const { queue, broker, publish, textOf, tendUntil, parkUnacknowledged } = await lab();
     await publish([textOf('a1', { eta: '2100-01-01T00:00:00+00:00' })]);
     await parkUnacknowledged(1);
@@ -228,7 +228,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     expect(await broker.contentsOf(queue).waiting.countScheduled()).toBe(1);
   });
 
-  test('a copy that is redelivered long after a lost acknowledgement is dropped', async () => {
+  test("a finished task does not run again when RabbitMQ redelivers its message because the operator's acknowledgement was lost", async () => {
     const line = await openTcpSwitch(rabbit.address.port);
     ends.push(() => Promise.resolve().then(line.close));
     const through = { ...rabbit.address, port: line.port };
@@ -305,7 +305,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     expect(idsOf((await client.lrange(keys.list(queue), 0, -1)).map((each) => ({ text: each })))).toBe('a1');
   });
 
-  test("a worker still owns a running task's message if Redis has lost its record, but not if the operator has requeued the message", async () => {
+  test("a worker treats a running task's message as lost if the operator has requeued it, but not if Redis has only lost its record", async () => {
     const { broker, client, keys, send, tendUntil, worker } = await lab();
     await send('a1');
     await tendUntil({ parked: 1 });
@@ -317,7 +317,7 @@ describe.concurrent('for a RabbitMQ queue whose messages are moved into per-key 
     expect(await one.findLost(tags)).toEqual(tags);
   });
 
-  test("a duplicate call that was waiting for another call's large result returns to RabbitMQ as an ordinary message when deduplication is turned off", async () => {
+  test("turning deduplication off returns a duplicate call to RabbitMQ as an ordinary message if it was still waiting for the original's result", async () => {
     const { queue, broker, transport, send, tendUntil, setRule, worker } = await lab({ unique: { demo: {} } });
     await send('a1 a2');
     await tendUntil({ parked: 2, merged: 1 });

@@ -198,7 +198,7 @@ test('a worker that cannot connect to RabbitMQ does not keep another worker from
 });
 
 test.each(['drains', 'is cordoned', 'no longer serves the queue'])(
-  "a worker that %s stays a queue's single active consumer only until it has finished its running task from that queue",
+  "when a queue's single active consumer %s, the next worker takes over once the running task from that queue has finished",
   async (how) => {
     const { worker, send, queue, wished, broker, client, keys } = await lab('classic');
     const plain = `${queue}-plain`;
@@ -231,7 +231,7 @@ test.each(['classic', 'quorum'] as const)(
   },
 );
 
-test('a queue is probed every 30 seconds, and is treated as single-active-consumer until RabbitMQ answers that it no longer is', async () => {
+test('a queue is still treated as single-active-consumer after a failed probe, until RabbitMQ answers that it no longer is', async () => {
   const refusesGet = vi.fn<() => Promise<boolean>>();
   refusesGet.mockResolvedValueOnce(true).mockRejectedValueOnce(new Error('away')).mockResolvedValue(false);
   const queues = new SingleActiveQueues(refusesGet);

@@ -110,7 +110,7 @@ test('a worker declares a deleted queue again as its TaskQueue specifies, withou
   expect(await typeOf('plain')).toEqual([expect.toBeOneOf(['classic', undefined]), undefined]);
 });
 
-test('while Redis blocks writes, a worker still publishes the next step of a chain to RabbitMQ, but publishes a retry only afterwards', async () => {
+test('while Redis blocks writes, a worker still publishes the next step of a chain to RabbitMQ, but holds back a retry', async () => {
   for (const queue of ['steps', 'after', 'retries']) await declare(queue);
   const { transport, worker } = await openWorker('steps');
   await transport.publish(['g', 'h', 'i'].map((id) => message('steps', id)));
@@ -131,7 +131,7 @@ test('while Redis blocks writes, a worker still publishes the next step of a cha
   expect(await waiting()).toEqual({ after: 2, retries: 1 });
 });
 
-test("a worker that has published a task's next step before storing the result publishes that step again only if RabbitMQ rejected it", async () => {
+test("a worker that publishes a task's next step before storing the result does not publish it twice, unless RabbitMQ rejected it", async () => {
   await declare('tight', full);
   await declare('wide');
   const { transport, worker } = await openWorker('ahead');

@@ -49,7 +49,7 @@ test('binding a RabbitMQ queue uses an existing exchange unchanged, and one reje
   expect(await sourcesOf('q')).toEqual(['older b']);
 });
 
-test("dead workers' messages are republished to existing RabbitMQ queues even if other such messages are addressed to a missing queue", async () => {
+test("pending messages for a missing RabbitMQ queue do not block the republishing of dead workers' messages to other queues", async () => {
   const keys = new BrokerKeys('books:');
   const client = redis.client();
   const lost = Array.from({ length: 100 }, (_each, index) => message('missing', `${index}`));

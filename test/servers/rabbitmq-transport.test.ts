@@ -82,7 +82,7 @@ describe.each(rabbitReleases)('the AMQP transport on RabbitMQ %s', (release) => 
       expect(await countOf(queue)).toBe(0);
     });
 
-    test('delivers every acknowledgement to the server, even if it is closed immediately afterwards', async () => {
+    test('delivers every acknowledgement to the server, even if the transport is closed immediately afterwards', async () => {
       const queue = await queueWith(['a', 'b', 'c'], { type });
       const transport = open();
       const feed = transport.feed([queue]);
@@ -296,7 +296,7 @@ describe.each(rabbitReleases)('the AMQP transport on RabbitMQ %s', (release) => 
     expect(new Set(seen.map(({ text }) => text)).size).toBe(1);
   });
 
-  test('finds no mismatch between an existing classic queue and a TaskQueue without a type, but reports a queue argument that differs', async () => {
+  test('reports a queue argument that differs between RabbitMQ and the TaskQueue, but not a queue type that the TaskQueue leaves unset', async () => {
     const wish = { arguments: { 'x-dead-letter-exchange': 'failed' } };
     const queue = await queueWith([], { type: 'classic', ...wish });
     expect(await rabbit.manage('GET', `/queues/VHOST/${queue}`)).toMatchObject({

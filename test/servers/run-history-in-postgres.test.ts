@@ -90,7 +90,7 @@ describe('the run history in PostgreSQL', () => {
     expect([await postgres.dropBefore(day, 2), await postgres.dropBefore(day, 2)]).toEqual([1, 0]);
   });
 
-  test('reports which runs are not copied from Redis yet, including a run that ended a second time during the copy', async () => {
+  test('reports a run as not yet copied from Redis if the run ended a second time while it was being copied', async () => {
     const copied = place('copied');
     await addToPlace(copied, { uid: 'a', endedAtMs: 40 * day }, { archive: 'Up' });
     const { names } = await readCopyBacklog(copied);

@@ -15,7 +15,7 @@ describe("the minimum and maximum worker capacity, as tracked by the simulation'
     { sinceMs: 1_100, range: { min: 0, max: 18 }, why: 'an earlier count that was still valid is included' },
     { sinceMs: 1_750, range: { min: 0, max: 12 }, why: 'a count that had been replaced is excluded' },
     { sinceMs: 1_900, range: { min: 0, max: 0 }, why: 'none once the last pod was gone by then' },
-  ])('are $range over the period since $sinceMs ms: $why', ({ sinceMs, range }) => {
+  ])('are $range when measured from $sinceMs ms until now: $why', ({ sinceMs, range }) => {
     expect(known.since(sinceMs)).toEqual(range);
   });
 

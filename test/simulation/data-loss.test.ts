@@ -23,7 +23,7 @@ test('in simulation, a run that Redis and the operator have both lost ends as Da
   expect(uses['NoCheckpointLeft']).toBeGreaterThan(0);
 });
 
-test('in simulation, a task whose result keeps vanishing from Redis violates no invariant, because the documented exception LostAttempt covers that case', async () => {
+test('in simulation, a task whose result keeps vanishing from Redis counts as the documented exception LostAttempt, not as an invariant violation', async () => {
   const strengths = new Map<FaultKind, number>([
     ['ResultVanishes', 1],
     ['HintLost', 1],

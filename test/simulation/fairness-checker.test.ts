@@ -33,7 +33,7 @@ test.each([
   { why: 'reach workers', failure: 'ValueError', afterMs: 1 },
   { why: 'hold places in the queue until they expire', failure: 'Expired', afterMs: 100 },
 ])(
-  'the simulation reports unfair scheduling when a run whose tasks $why sends far more messages than another run that is waiting',
+  "the simulation reports unfair scheduling when one run sends far more messages than a waiting run (the sender's tasks $why)",
   ({ failure, afterMs }) => {
     expect(() => sendHundred(failure, afterMs)).toThrow('sending is 73 messages ahead of waiting');
   },

@@ -8,7 +8,7 @@ const ofFullRun = new Set(['wrongOperatorClocks', 'wrongApiClock', 'jumpingRedis
 const tested = Object.entries(families).filter(([name]) => isFullRun || !ofFullRun.has(name));
 
 describe.each(tested)('the simulated clusters of the scenario type %s', (family, { promise, bug }) => {
-  test(`keep every invariant, and at least a third of them really exercise invariant ${promise}, without any documented exception to it`, async () => {
+  test(`keep every invariant, and at least a third of them reach a situation that tests invariant ${promise}`, async () => {
     const { seeds, failures, checked, faults } = await runSeeds({ from: 1, count, family });
     expect(failures.map(({ seed, violation }) => `--family ${family} --seed ${seed}: ${violation}`)).toEqual([]);
     expect(seeds).toBe(count);

@@ -37,7 +37,7 @@ const twoAndOne: readonly Fault[] = [
   ['Slow', 100, 0],
 ];
 
-test('in simulation, a fault during the recovery from an earlier fault extends the recovery period, and a later fault does not', () => {
+test('the simulation extends the time allowed for recovery from a fault only if a second fault occurs within that time', () => {
   expect([5_000, 12_000].map((fromMs) => after(twoAndOne, 200).overAtMs(anyFault, fromMs))).toEqual([5_000, 40_000]);
 });
 
@@ -46,7 +46,7 @@ test.for([
   [43, 41],
   [110, 98],
 ] as const)(
-  "the simulation's invariant checker excuses notifications that faults have delayed: at %i s, it requires only those sent before %i s",
+  'the simulation allows for notifications that faults delay: at %i s, only those sent before %i s must have arrived',
   ([nowSeconds, seconds]) => {
     const struck = twoAndOne.filter(([, fromSeconds]) => fromSeconds <= nowSeconds);
     expect(after(struck, nowSeconds).deliveredUpToMs(anyFault, 2_000)).toBe(seconds * 1_000);

@@ -15,7 +15,7 @@ const worlds = [
 ] as const;
 
 test.for(worlds)(
-  "the documented exception %s to the simulation's invariants is really needed: at least one specially configured simulated cluster triggers it",
+  "the documented exception %s to the simulation's invariants is triggered by at least one simulated cluster",
   async ([allowance, options]) => {
     let isUsed = false;
     for (let seed = 1; seed <= 60 && !isUsed; seed += 1) {
@@ -27,7 +27,7 @@ test.for(worlds)(
   },
 );
 
-test("in simulation, a short task resets a WorkerPool's idle timer even if it runs while the operator's write of the pool's status is pending", async () => {
+test("in simulation, a WorkerPool keeps every invariant when a short task runs during a slow write of the pool's status", async () => {
   const { violation, struck } = await runSeed(282, {
     pools: true,
     swarm: (drawn) => ({ ...drawn, size: { ...drawn.size, timers: 0.7 } }),

@@ -22,7 +22,7 @@ describe('the workflow engine, in simulated clusters with random faults,', () =>
 
   // A world that hangs fails this test long before its timeout (`world-threads.ts`).
   test.runIf(isFullRun)(
-    `keeps every invariant for ${count} standard seeds, is deterministic, and reaches the expected coverage of checks, faults and events`,
+    `keeps every invariant for ${count} standard seeds, which together cover the expected kinds of faults and events`,
     { timeout: 3_600_000 },
     async () => {
       const tally = await runSeeds({ ...fixedSeeds, twice: 200 });

@@ -94,7 +94,7 @@ test('a simulated operator runs every periodic background job, except the jobs f
   ]);
 });
 
-test('the task of a lost node runs again a minute after Kubernetes has noticed, long before its pod is removed', async () => {
+test("in simulation, a task on a lost node is requeued one minute after Kubernetes notices the loss, without waiting for the pod's removal", async () => {
   const { world, at, secondsUntil, busyPod } = worldWith({ pool, taskMs: 60_000 });
   at(2_000, () => {
     const pod = busyPod()!;

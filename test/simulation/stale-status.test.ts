@@ -84,7 +84,7 @@ const losses: readonly (Loss & { readonly what: string })[] = [
 ];
 
 test.for(losses.flatMap((loss) => [1, 2, 3, 4].map((heard) => ({ ...loss, heard }))))(
-  'a task that the Workflow status shows as succeeded is not rerun after Redis lost $what, even if the new leader has seen only $heard watch events',
+  "a succeeded task is not rerun after Redis lost $what, even if the new leader's watch cache is stale ($heard events seen)",
   async ({ heard, ...loss }) => {
     const world = worldWithStaleStandby(heard, loss);
     await world.run();

@@ -83,7 +83,7 @@ describe('in the task history, an attempt that a worker has started', () => {
     },
   );
 
-  test('has a queue wait time that is measured from its eta, or is estimated if the task has no eta', () => {
+  test('has its time in the queue measured from its eta, or estimated if the task has no eta', () => {
     expect(follow({ notes: [{ ...returned, dueAtMs: 400 }, returned] }).ended).toMatchObject([
       { waitedMs: 600, isWaitEstimated: false },
       { waitedMs: 70, isWaitEstimated: true },
@@ -118,7 +118,7 @@ describe('in the task history, an attempt that a worker has started', () => {
     ]);
   });
 
-  test("is given the cause of its worker's death even if the cause is found only after a restart, and is not counted twice", () => {
+  test("gets the cause of its worker's death added later if that cause becomes known only after the worker has restarted", () => {
     const { ended, worker } = follow({ notes: [begun] }, { startedAtMs: 9_000, notes: [{ ...begun, id: 'b' }] });
     expect(ended).toMatchObject([
       { error: "WorkerLost('cause unknown: the worker restarted while the task was running')" },
@@ -229,7 +229,7 @@ describe("the comparison of a task's duration between versions of its WorkerPool
     ['skips a release that was soon replaced', [...old, ...runs('brief', 9, [5 * hourMs]), ...next], 3],
     ['does not compare two pools', [...old, ...runs('new', 300, [3, 2, 1], 'gpu')], undefined],
   ])(
-    'gives the ratio of new to old duration only if both versions ran the task often enough: the ratio %s',
+    'gives the ratio of new to old duration once both versions have run the task often enough: the ratio %s',
     (_, attempts, ratio) => {
       const releases = [...withAttempts(undefined, attempts).releases];
       const facts = {
@@ -281,7 +281,7 @@ describe('the estimate of how long a task waited in its queue', () => {
     expect(waits.waitedMs(7_010)).toBeGreaterThan(2_500);
   });
 
-  test('is short for a task that arrived just after a slow worker start, although the task before it waited for that start', () => {
+  test('is short for a task that arrived just after a worker started, even if an earlier task waited long for that worker', () => {
     const waits = waitsAfter([[0, 0], ...Array.from({ length: 37 }, () => [1, 0] as const), [0, 2]]);
     expect([37_900, 37_950].map((atMs) => waits.waitedMs(atMs))).toEqual([36_900, 200]);
   });

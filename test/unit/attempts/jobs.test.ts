@@ -150,7 +150,7 @@ test.for<readonly [string, readonly EndedAttempt[], string, string]>([
   },
 );
 
-test('a canvas that Celery runs without the operator is found in the task history by any of its task ids, but a lone retried task is not', () => {
+test('the task history finds a plain Celery canvas by any of its task ids, and does not mistake a retried task for a canvas', () => {
   const records = attempts(
     ['a', 'Running', header],
     ['plain', 'Retried'],
@@ -174,7 +174,7 @@ test('a canvas that Celery runs without the operator is reported as incomplete i
   expect([cut?.state, sketchOf(cut)]).toEqual(['Unknown', 'b:Unknown > c:Unknown']);
 });
 
-test('if queued messages cannot be read, the task history shows a plain Celery group as Unknown, but a chord whose body succeeded as Succeeded', () => {
+test('the task history shows a plain Celery group as Unknown if more of its tasks may be waiting in a queue that cannot be read', () => {
   const group = attempts(['a', 'Succeeded', { group: 'g', groupIndex: 0 }]);
   expect([jobOf(group, 'g')?.state, jobOf(group, 'g', 0, { hasUnseenMessages: true })?.state]).toEqual([
     'Succeeded',
@@ -241,7 +241,7 @@ test('a task that has sent itself 20,000 times is shown in fewer than 100 rows',
   expect(job?.elements.map(({ taskId }) => taskId)).toContain('t19000');
 });
 
-test('recording canvas links (parent, group, next step) in the task history leaves the existing stored format unchanged', () => {
+test("the task history stores a task's parent, group and next step as extra data, without changing how the other fields are stored", () => {
   const unlinked = attempts(['a', 'Succeeded'], ['b', 'Succeeded', { parentId: 'a', stepId: 'step' }]);
   expect(packAttemptsWithLinks(unlinked)).toBe(packAttempts(unlinked));
   const linked = attempts(['a', 'Failed', { ...header, parentId: 'p', groupIndex: 0 }]);

@@ -13,7 +13,7 @@ test.each([
   { why: 'the middle one of three clocks counts', redis: [90_000, 90_000], operator: -60_000, api: 0, offset: 90_000 },
   { why: 'two clocks cannot decide', redis: [90_000, 90_000], operator: 0, api: undefined, offset: 0 },
 ] as const)(
-  "the operator estimates the error of Redis's clock, by comparing it with its own and the API server's, as $offset ms when $why",
+  "the operator estimates that Redis's clock is off by $offset ms when $why",
   ({ redis, operator, api, offset }) => {
     expect(redisOffsetOf({ redisMs: redis, operatorMs: operator, apiServerMs: api })).toBe(offset);
   },

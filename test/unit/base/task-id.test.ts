@@ -61,7 +61,7 @@ describe("the task ids that encode a workflow's run, step and attempt", () => {
     expect(decodeTaskId(id)).toBeUndefined();
   });
 
-  test("contain the first 48 bits of the run's UID, whose first byte selects one of the 256 shards into which runs are divided", () => {
+  test("contain the first 48 bits of the run's UID, and the first byte of those gives the run's shard number", () => {
     const run48 = run48Of('f3a0b1c2-d3e4-4f00-8000-000000000000');
     expect(run48).toBe('f3a0b1c2d3e4');
     expect(shardOf(run48)).toBe(0xf3);

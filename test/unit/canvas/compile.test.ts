@@ -128,9 +128,7 @@ describe('the workflow compiler', () => {
       spec: { group: [t('a')], link: [t('l')], linkError: [t('e')], finally: [t('f')] },
       want: ['0 from nothing', '1 from nothing', '2 from 0', '3 from the failure of 0', '4 from nothing'],
     },
-  ])("determines where each step's input comes from: the compiled workflow passes $why", ({ spec, want }) =>
-    expect(inputs(spec)).toEqual(want),
-  );
+  ])('connects each step to its input, passing $why', ({ spec, want }) => expect(inputs(spec)).toEqual(want));
 });
 
 describe("a compiled workflow keeps a task's result only if something needs it", () => {

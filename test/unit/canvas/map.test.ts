@@ -7,7 +7,7 @@ import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 const planOfSpec = (spec: unknown) => planOf(normalise(parseJson(JSON.stringify(spec)) as WorkflowSpec));
 
 describe('a map in a compiled workflow', () => {
-  test("gets a lower step index than the steps and errbacks that run for each item, and the workflow's own callbacks get the last indexes", () => {
+  test('is numbered before the steps and errbacks that it runs for each item', () => {
     const spec = {
       chain: [
         { map: { each: { chain: [{ task: 'a', linkError: [{ task: 'ea' }] }, { task: 'b' }] }, over: [1] } },
@@ -31,7 +31,7 @@ describe('a map in a compiled workflow', () => {
     expect(plan.steps[5]).toMatchObject({ input: { from: 'Step', step: 3 } });
   });
 
-  test('gets a child step even if it runs only a single task for each item, just as a map of a chain does', () => {
+  test('has a separate child step for its task, even if it runs only one task for each item', () => {
     const plan = planOfSpec({ map: { task: 'a', args: [1], queue: 'q', over: [1, 2] } });
     expect(plan.steps).toMatchObject([
       { kind: 'Map', each: 1, width: 1 },
@@ -76,7 +76,7 @@ describe('compiling references to the results of earlier steps', () => {
       json: '{"a": [1.50, {"$result": "x"}], "b": {"c": {"$result": "y"}, "d": {}}}',
       want: ['{"a":[1.50,', { name: 'x' }, '],"b":{"c":', { name: 'y' }, ',"d":{}}}'],
     },
-  ])("changes only the references in a task's arguments: an argument $why", ({ json, want }) => {
+  ])("leaves the rest of a task's arguments exactly as written: an argument $why", ({ json, want }) => {
     expect(argumentText(parseJson(json))).toEqual(want);
   });
 });

@@ -39,7 +39,7 @@ test.each([
     want: ['each'],
   },
 ])(
-  "the operator reads a task's result itself only if the workflow's control flow needs it: for $why, it reads $want",
+  'the operator fetches only the task results that it needs to decide what runs next: in $why, those of the tasks $want',
   ({ spec, want }) => {
     const parsed = parseWorkflowSpec(spec);
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));

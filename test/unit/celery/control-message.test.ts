@@ -62,7 +62,7 @@ describe('a Celery remote control request', () => {
     { ids: 'one', want: ['one'] },
     { ids: ['one', 2, 'two'], want: ['one', 'two'] },
     { ids: undefined, want: [] },
-  ])('to revoke $ids gives a list of the valid task ids', ({ ids, want }) => {
+  ])('yields a list of only the valid task ids when it asks to revoke $ids', ({ ids, want }) => {
     const request = decodeControlRequest(asPublished({ method: 'revoke', arguments: { task_id: ids } }));
     expect(request.ok && revokedIds(request.value)).toEqual(want);
   });

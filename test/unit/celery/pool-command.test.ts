@@ -13,7 +13,7 @@ test.each([
   ['a default that an upgrade adds keeps', { digest: 'b' }, false],
   ['a recreated Deployment keeps', { restartedAt: '' }, false],
 ])(
-  'a WorkerPool remembers Celery remote control commands until the pool is replaced, edited or restarted: %s the commands',
+  'a WorkerPool forgets saved Celery remote control commands only when it is replaced, edited or restarted (%s the commands)',
   (_what, change, ends) => {
     const before = { uid: 'uid', generation: 1, digest: 'a', restartedAt: 'monday' };
     expect(endsCommands(formatRevision(before), formatRevision({ ...before, ...change }))).toBe(ends);

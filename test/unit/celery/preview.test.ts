@@ -25,13 +25,13 @@ const url = 's3://bucket/run/digest';
 const preview = String.raw`{"loss": NaN, "share": 1.0, "note": "a \"b\",\"preview\":}"}` as JsonText;
 const result = referenceText({ url, bytes: 9, preview });
 
-test('a large result that is stored outside Redis is recorded in Redis as a reference that older operators can read, with its preview in a separate field', () => {
+test("the Redis entry for an externally stored result keeps the result's preview in a separate field, so that older operator versions can read the entry", () => {
   const text = encodeResultMeta({ id: 'a', status: 'SUCCESS', resultText: result, isReference: true, dateDone: null });
   expect(text).toContain(`"result": ${referenceText({ url, bytes: 9 })}, "traceback"`);
   expect(decodeResultMeta(text)).toMatchObject({ value: { resultText: result, isReference: true } });
 });
 
-test("a run's state keeps both the reference to an externally stored result and the preview of that result's small fields, unchanged", () => {
+test("a run's saved state keeps the URL of an externally stored result together with a preview of the result's small fields", () => {
   const stored = toRunStateText(result, true);
   expect(storedReferences(stored)).toMatchObject([{ url, bytes: 9, preview, end: stored.length }]);
   expect(storedReferences(fieldReference(stored, ['model'])!)).toMatchObject([{ url, field: ['model'] }]);

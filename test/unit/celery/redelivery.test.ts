@@ -92,7 +92,7 @@ describe("the redelivery record in a task message's headers", () => {
     expect(lossesOf(message)).toEqual({ wasInterrupted: true, deaths: 0 });
   });
 
-  test('is also written in the form that older workers understand', () => {
+  test('gives workers of an earlier Arpeggio version a delivery count that they can read', () => {
     expect(older.deliveries(stopped(stopped(sent())))).toBe(1);
     expect(older.deliveries(died(died(died(stopped(sent())))))).toBe(3);
     expect(older.deliveries(putBack(sent()))).toBe(0);

@@ -122,7 +122,7 @@ test.each([
   expect((await check([workflow(spec)], { misfit })).said).toEqual([said]);
 });
 
-test('`arpeggio check` reports a task that neither the Celery app nor a module has as an error, or as a warning if the step names a queue', async () => {
+test("`arpeggio check` reports an unknown task as an error, or only as a warning if another app may serve the step's queue", async () => {
   const steps =
     '[{ task: shop.add }, { task: add, queue: q }, { task: xyz }, { task: far, queue: q }, { task: typed }]';
   const text = object('CronWorkflow', 'c', `{ every: 1h, workflow: { group: ${steps} } }`);

@@ -11,7 +11,7 @@ const withMetadata = (workload: object, metadata: object) => ({
   metadata: { ...fieldsOf(fieldsOf(workload)['metadata']), ...metadata },
 });
 
-test("`kubectl arpeggio init --from` turns a worker's CELERY_WORKER_* variables into WorkerPool fields, and removes or blanks the variables so that they cannot override the fields", async () => {
+test("`kubectl arpeggio init --from` replaces a worker's CELERY_WORKER_* environment variables with WorkerPool fields", async () => {
   const data = { CELERY_WORKER_EXCLUDE_QUEUES: 'video' };
   const env = envOf({ CELERY_WORKER_AUTOSCALE: '16,2', CELERY_WORKER_PREFETCH_MULTIPLIER: '8' });
   const worker = deployment({
@@ -28,14 +28,14 @@ test.each([
   ['celery -A shop worker', 'new'],
   ['/start-celery-worker', 'old'],
 ])(
-  "`kubectl arpeggio init --from` chooses between BROKER_URL and CELERY_BROKER_URL by the worker's command: `%s` gets the %s broker",
+  "if both BROKER_URL and CELERY_BROKER_URL are set, `kubectl arpeggio init --from` picks one by the worker's command (`%s` gets redis://%s)",
   async (script, host) => {
     const env = envOf({ BROKER_URL: 'redis://new', CELERY_BROKER_URL: 'redis://old' });
     expect((await converted(deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
   },
 );
 
-test('`kubectl arpeggio init --from` prints migration instructions separately from the YAML, which asks for only two manual choices for a typical worker', async () => {
+test('`kubectl arpeggio init --from` prints its migration instructions separately from the YAML', async () => {
   const probe = { exec: { command: ['test', '-f', '/tmp/alive'] } };
   const lifecycle = { preStop: { sleep: { seconds: 1 } } };
   const { yaml, instructions } = await converted(
@@ -65,7 +65,7 @@ test('a WorkerPool that `kubectl arpeggio init` converts from a Deployment gets 
   });
 });
 
-test('`kubectl arpeggio init --follow` writes a short WorkerPool that takes its pod settings from the Deployment, and leaves Celery beat where it is', async () => {
+test('`kubectl arpeggio init --follow` writes a short WorkerPool that refers to the existing Deployment instead of copying its pod settings', async () => {
   const container = {
     ...sh('cd /src && A=1 exec celery -A shop worker -l info -Ofair --max-tasks-per-child 9 --prefetch-multiplier 2'),
     env: envOf({ PASSWORD: 'hunter2', CELERY_WORKER_AUTOSCALE: '1,4' }),
@@ -231,7 +231,7 @@ test.each<[string, object, object[], string]>([
   ],
   ['that a script starts', sh('/start-worker -B -Q mail'), [], 'Remove --beat from deployment/clock'],
 ])(
-  'the migration instructions of `kubectl arpeggio init --from` do not stop a beat Deployment that also has an unconverted worker %s',
+  '`kubectl arpeggio init --from` does not advise stopping a beat Deployment that also runs a worker %s',
   async (_where, beat, others, says) => {
     const { text } = await convertedWith({ worker: ['worker'] }, deployment(), deployment(beat, { others }, 'clock'));
     expect(text).not.toContain('scale deployment/clock');

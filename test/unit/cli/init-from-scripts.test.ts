@@ -10,7 +10,7 @@ test.each([
   ['/bin/celery-exporter', ['main']],
   ['/bin/worker-exporter', ['main']],
 ])(
-  '`kubectl arpeggio init --from` converts a Deployment whose script name suggests a worker plus a helper, but not one that suggests only an exporter: %s',
+  "`kubectl arpeggio init --from` tells a worker from a metrics exporter by the name of the Deployment's start script: %s",
   async (script, names) => {
     const other = deployment({ command: [script], args: [], image: 'shop:2', env }, {}, 'jobs');
     const { yaml } = await convertedWith({ follow: true }, deployment({}, {}, 'main'), other);
@@ -23,7 +23,7 @@ test.each([
   ['/start-worker', [], true],
   ['/start', envOf({ ROLE: 'worker' }), true],
 ])(
-  "`kubectl arpeggio init --from` recognizes another Deployment with a worker's image as a worker by its command or ROLE variable, not by its name: %s",
+  '`kubectl arpeggio init --from` decides whether a Deployment is a worker by its command or ROLE variable, not by its name: %s',
   async (script, own, isWorker) => {
     const other = deployment({ ...sh(script), env: own }, {}, 'worker-events');
     const { yaml, instructions } = await convertedWith({ follow: true }, deployment(), other);
@@ -36,7 +36,7 @@ test.each([
   ['True', true],
   ['False', false],
 ])(
-  "`kubectl arpeggio init --from` reads a scripted worker's queues, and whether it runs beat, from its environment variables (beat enabled: %s)",
+  'if a script starts the worker, `kubectl arpeggio init --from` reads its queues and beat setting from environment variables (beat enabled: %s)',
   async (value, hasBeat) => {
     const own = envOf({ CELERY_APP: 'shop', CELERY_WORKER_QUEUE: 'mail,video', CELERY_WORKER_BEAT_ENABLED: value });
     const { pool, text } = await convertedWith({ follow: true }, deployment({ ...sh('/start-worker'), env: own }));

@@ -237,7 +237,7 @@ test('`kubectl arpeggio init --from` lets workers with an unknown broker share a
   expect(text).toMatch(/URLs of deployment\/blog.*find_app\("blog"\).*generic arpeggio-2 /);
 });
 
-test('the migration instructions of `kubectl arpeggio init --from` wait for old pods by label only if no other workload has the same labels', async () => {
+test("`kubectl arpeggio init --from` does not advise waiting for the old worker's pods by label if another workload has the same labels", async () => {
   const twin = { ...deployment(sh('gunicorn shop')), metadata: { name: 'site' } };
   const wait = "pod -l 'app=worker,";
   expect((await converted(deployment())).text).toContain(wait);
@@ -342,7 +342,7 @@ test.each([
   ['nvidia.com/gpu', true],
   ['amd.com/gpu', false],
 ])(
-  "`kubectl arpeggio init --from` suggests `check: Require` in a WorkerPool's `accelerator` setting only for NVIDIA GPUs (resource: %s)",
+  '`kubectl arpeggio init --from` suggests a mandatory GPU check (`check: Require`) only for NVIDIA GPUs (resource: %s)',
   async (resource, isSuggested) => {
     const { text } = await converted(deployment({ resources: { limits: { [resource]: 2 } } }));
     expect(text.includes(`accelerator: { resource: ${resource}, count: 2, check: Require }`)).toBe(isSuggested);

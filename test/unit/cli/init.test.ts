@@ -201,7 +201,7 @@ describe('the YAML that `kubectl arpeggio init` generates for a Celery app', () 
     { app: { hasDjangoBeat: true }, beat: { scheduler: 'django' } },
     { app: { hasDjangoBeat: true, beatScheduler: 'shop.beat:Scheduler' }, beat: {} },
     { app: { beatScheduler: 'redbeat.RedBeatScheduler' }, beat: undefined },
-  ])("enables Celery beat in at most the first WorkerPool, depending on the app's scheduler: $app", ({ app, beat }) => {
+  ])('never enables Celery beat in more than one WorkerPool (app settings: $app)', ({ app, beat }) => {
     const { specs } = printed({ hasSchedule: true, ...app }, { poolPerQueue: true });
     const beats = ['shop-mail', 'shop-default'].map((name) => fieldsOf(fieldsOf(specs[name])['celery'])['beat']);
     expect(beats).toEqual([beat, undefined]);
@@ -287,7 +287,7 @@ test('when the app fails with a PermissionError, `kubectl arpeggio init` suggest
 });
 
 test.each([true, false])(
-  "the pod that `kubectl arpeggio init` starts to inspect an app gets the broker's address only if it skips the image's ENTRYPOINT (ENTRYPOINT used: %s)",
+  "`kubectl arpeggio init` withholds the broker's address from its app inspection pod if that pod runs the image's ENTRYPOINT (ENTRYPOINT used: %s)",
   (usesEntrypoint) => {
     const start = { python: ['python'], usesEntrypoint, namespaceChoosesUser: false };
     const pod = buildInspectionPod(optionsOf({}), start, { name: 'ask' });
@@ -368,7 +368,7 @@ describe('`kubectl arpeggio init --apply`', () => {
     ['NotFound', 2, /^nothing was applied: namespace ml has no connection .* with -n/],
     ['Forbidden', 0, /^$/],
   ] as const)(
-    'stops if the connection Secret is known to be missing, but proceeds if it may not be read: %s',
+    'stops if the connection Secret is missing, but proceeds if the user is not allowed to read it: %s',
     async (failure, wanted, says) => {
       const answer = ({ path }: KubeRequest): object => {
         if (path.endsWith('/ml/secrets/arpeggio')) throw new KubeError(failure, path);

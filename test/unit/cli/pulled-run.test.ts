@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parsePulledRun, serializePulledRun } from '#cli/local/pulled-run.ts';
 
-test('running a workflow locally from a `kubectl arpeggio pull` file reuses the saved results of its steps, but not of errbacks and `finally` tasks', () => {
+test('a local rerun of a workflow downloaded with `kubectl arpeggio pull` reuses the downloaded step results, except those of errbacks and `finally` tasks', () => {
   const workflow = { kind: 'Workflow', spec: { task: 'train' } };
   const paths = ['spec.chain[0]', 'spec.chain[0].link[0]', 'spec.chain[1].linkError[0]', 'spec.finally[0]'];
   const results = paths.map((path, step) => ({ step, member: 0, path, task: 'a', result: step }));

@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { RunCanceller, type RunCancellerOptions } from '#cli/local/run-canceller.ts';
 
-test('`arpeggio run` cancels once for a Ctrl-C that npm or a shell repeats, and exits at once on another Ctrl-C over a second later', () => {
+test('`arpeggio run` treats Ctrl-C signals within one second as a single cancel, and exits at once on a later Ctrl-C', () => {
   vi.useFakeTimers({ toFake: ['performance'] });
   const exit = vi.spyOn(process, 'exit').mockReturnValue(undefined as never);
   const configure = vi.fn();

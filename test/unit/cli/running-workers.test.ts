@@ -89,7 +89,7 @@ test.each<[string, QueueReport | undefined, string[] | undefined]>([
   ['worker.py', report({ 'any@pod-1': queues('a') }), ['a']],
   ['worker.py', report({}), undefined],
 ])(
-  "a running worker's queues are taken from its remote control reply, else from its command, else are unknown: python %s (case %#)",
+  "the CLI finds a running worker's queues from its remote control reply, falling back to its command line: python %s (case %#)",
   (words, given, names) => {
     const [worker] = found(['/start'], [`python ${words}`]).workers;
     expect(queuesOfWorker(worker!, given)?.queues.map(({ name }) => name)).toEqual(names);

@@ -28,7 +28,7 @@ const rows = Object.entries(fieldAliases).flatMap(([owner, examples]) =>
 );
 
 test.each(rows)(
-  'for a plausible but wrong field name in a $owner, `arpeggio check` suggests the valid form: $example instead of $aliases',
+  '`arpeggio check` suggests `$example` when a field of a $owner is misnamed as one of: $aliases',
   ({ owner, example, aliases }) => {
     expect(errorsOf(owner, withRequiredFields(owner, example))).toBe('');
     for (const alias of aliases.split(' ').filter((each) => !example.startsWith(`${each}:`))) {

@@ -50,7 +50,7 @@ test.each([
   { objects: [`${calling('{}')}  dedline: 1h\n`], says: [/error: spec.dedline: unknown field; did you mean deadline/] },
   { objects: [`${head('Workflow', 'june')}  template: train\n`], says: [/error: spec.template: must be an object/] },
 ])(
-  '`arpeggio check` validates a WorkflowTemplate and the parameters passed to it, and reports: $says',
+  '`arpeggio check` reports mistakes in a WorkflowTemplate or in its use, and nothing for a valid one (expected output: $says)',
   ({ objects, says }) => {
     const said = check(...objects).findings.map(formatFinding);
     expect(said).toEqual(

@@ -24,9 +24,12 @@ describe('the configured command that loads an image into an existing test clust
       template: '{image} {image}',
       want: `'${image.name}' '${image.name}'`,
     },
-  ])('has its {archive} and {image} placeholders replaced: the replacement $why', ({ template, want }) => {
-    expect(loadCommand(template, image)).toBe(want);
-  });
+  ])(
+    'gets the real archive path and image name in place of {archive} and {image}, a substitution that $why',
+    ({ template, want }) => {
+      expect(loadCommand(template, image)).toBe(want);
+    },
+  );
 
   test('is rejected, with a pointer to the manual, if it contains neither {archive} nor {image}', () => {
     expect(() => loadCommand('kind load', image)).toThrow(

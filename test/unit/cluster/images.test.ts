@@ -10,14 +10,14 @@ const read = (...path: string[]): string => readFileSync(join(REPOSITORY, ...pat
 const pinned = /^(\S+)@sha256:[0-9a-f]{64}$/;
 
 test.each(['operator', 'worker-image'])(
-  'the Dockerfile in %s uses pinned base images, which the tests provide under the same names',
+  'the Dockerfile in %s pins its base images, and their names match the images that the tests use',
   (folder) => {
     const bases = [...read(folder, 'Dockerfile').matchAll(/^ARG \w+_IMAGE=(\S+)$/gm)].map(([, name = '']) => name);
     expect(bases.map((name) => pinned.exec(name)?.[1])).toEqual([expect.stringMatching(/node:24-/), BASE_IMAGE]);
   },
 );
 
-test("the Helm chart's Redis image is pinned, and the tests provide it under the same name", () => {
+test('the Helm chart pins its Redis image, and its name matches the image that the tests use', () => {
   const { redis } = load(read('charts', 'arpeggio', 'values.yaml')) as { redis: { image: string } };
   expect(pinned.exec(redis.image)?.[1]).toBe(REDIS_IMAGE);
 });

@@ -19,7 +19,7 @@ describe('the command that loads an image into a test cluster', () => {
       args: ['tasks', 'registry.example:5000/mine:1'],
       want: { kind: 'Folder', folder: join(home, 'tasks'), name: 'registry.example:5000/mine:1' },
     },
-  ])('accepts $why', ({ args, want }) => {
+  ])("accepts as the image's source $why", ({ args, want }) => {
     expect(parseImageSource(args, home)).toEqual(want);
   });
 

@@ -6,7 +6,7 @@ test.each([
   [{ workflowAfter: '10s' }, 'warning: runs without a Workflow are not shown: the data API is not installed\n'],
   [{}, ''],
 ])(
-  "without the operator's data API, `kubectl arpeggio why` warns that runs without a Workflow object are not shown, but only if a queue allows such runs (canvases: %j)",
+  '`kubectl arpeggio why` warns if it cannot list the runs that have no Workflow object, provided a queue allows such runs (queue settings: %j)',
   async (canvases, warning) => {
     const answer = ({ path }: { readonly path: string }): object | undefined => {
       if (path.includes('canvasruns')) return undefined;

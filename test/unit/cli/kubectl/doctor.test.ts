@@ -100,7 +100,7 @@ test.each([
   },
 );
 
-test('`kubectl arpeggio doctor` reports a task whose workers died, once for each cause, even if nothing is broken now', async () => {
+test('`kubectl arpeggio doctor` lists each distinct cause of past worker deaths during a task, such as running out of memory', async () => {
   const failures = [
     ['WorkerLost', 'out of memory (limit 1Gi): the worker restarted while the task was running'],
     ['PoisonMessage', 'out of memory (limit 1Gi): 3 workers died'],
@@ -184,7 +184,7 @@ test('`kubectl arpeggio doctor` lists the latest of many different Workflow fail
   expect(out).toContain('workflow/r10: e10; in addition, 19 runs failed with other errors');
 });
 
-test('`kubectl arpeggio doctor` reports tasks that wait for a `perKey` limit as healthy, even to a user who may not see their keys', async () => {
+test('`kubectl arpeggio doctor` rates a queue as healthy when its tasks are waiting only because of a `perKey` concurrency limit', async () => {
   const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
   const queue = {
     metadata: { name: 'reports', namespace: 'ml' },

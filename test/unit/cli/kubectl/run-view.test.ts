@@ -102,7 +102,7 @@ describe('the tree that `kubectl arpeggio` shows for a workflow run', () => {
     expect(lines.find((line) => line.includes('more'))).toMatch(/… 29\d more {2}29\d Succeeded/);
   });
 
-  test('shows a cached task that waits for an identical call in another run as not yet sent, instead of as waiting for a worker', () => {
+  test('shows a task as "not yet sent" while it waits for the cached result of an identical call in another run', () => {
     const spec = { map: { range: 1, each: { chain: [{ task: 'embed', cache: { ttl: '1h' } }] } } };
     const steps = [{ id: 0, path: 'spec', state: 'Running', progress: '0/1', waitsFor: 'earlier' }];
     const held = { workflow: 'nightly', step: 2, path: 'spec.map.each.chain[0]', task: 'embed', attempt: 0 };

@@ -44,7 +44,7 @@ test.each([
   expect(cellsOf((await get({ search })).out).map(([name]) => name)).toEqual(names);
 });
 
-test('`kubectl arpeggio get` describes a run by its title, else by the outline of its tasks, else by the task names in an older status', async () => {
+test('`kubectl arpeggio get` describes each run by its title, or by its task names if it has no title', async () => {
   const { out } = await get({});
   for (const row of [/^fast .* Order 7 /m, /^usual .* fetch → \[resize\] /m, /^released .* add, total /m])
     expect(out).toMatch(row);

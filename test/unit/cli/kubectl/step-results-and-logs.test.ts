@@ -78,7 +78,7 @@ test.each([
   },
 );
 
-test('`kubectl arpeggio result` does not print a progress update as the result if a redelivered task has overwritten the result with it', async () => {
+test("`kubectl arpeggio result` reports an error instead of printing a progress update that has overwritten a task's result", async () => {
   const [listed, stored] = [clusterOf(groupOf('Succeeded')), clusterOf(groupOf('Running'))];
   const answer = (request: KubeRequest) => (request.path.includes('/taskresults/') ? stored : listed)(request);
   expect((await performed(showResult, { words, answer })).err).toContain('its state in the result backend is PROGRESS');
@@ -144,7 +144,7 @@ test('`kubectl arpeggio logs` and `result` find a task of a Celery client\'s can
   );
 });
 
-test('`kubectl arpeggio result` says that there is no result yet, instead of printing a partial one, if a map of the requested task has not begun', async () => {
+test('`kubectl arpeggio result` says that there is no result yet if the requested task also runs in a map that has not started', async () => {
   const answer = clusterOf(groupOf('Succeeded'), { steps: [{ ...mapRow, state: 'Waiting' }] });
   expect((await performed(showResult, { words, answer })).err).toContain('spec.chain[1] has no result yet');
 });

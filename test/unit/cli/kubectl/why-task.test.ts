@@ -28,7 +28,7 @@ test.each([
   ],
   ['task/busy', 'parse busy is running in pod py-1'],
   ['task/body', 'the stored result of task body is FAILURE: ChordError: a member failed'],
-])('`kubectl arpeggio why %s` reports the outcome of a task that is not waiting', async (word, says) => {
+])('`kubectl arpeggio why %s` says where the task is running or why it failed', async (word, says) => {
   expect((await performed(showWhy, { words: [word], answer })).out).toContain(says);
 });
 
