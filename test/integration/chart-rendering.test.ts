@@ -214,7 +214,7 @@ describe('the Helm chart', () => {
     { args: ['--set', 'podUser=namespace'], names: false },
     { args: ['--api-versions', 'security.openshift.io/v1'], names: false },
   ])(
-    'sets `runAsUser` on its pods unless the platform assigns user ids (arguments $args, sets it: $names)',
+    'sets `runAsUser` on its pods unless the platform assigns user ids, as OpenShift does (Helm arguments: $args, `runAsUser` expected: $names)',
     async ({ args, names }) => {
       const text = await helm(
         'template',

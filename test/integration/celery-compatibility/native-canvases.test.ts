@@ -52,7 +52,7 @@ async function shortcomings(
   return left.length === 0 ? [] : [`${formatCanvas(canvas)}: ${left.join(', ')}`];
 }
 
-test(`${count} random Celery canvases (seed ${seed}) have no worse outcome on Arpeggio's TypeScript worker than on a Celery worker`, async () => {
+test(`Arpeggio's TypeScript worker runs ${count} random Celery canvases at least as correctly as a Celery worker does (seed ${seed})`, async () => {
   const written = ['chord([t0, chord([t1], group(t2, t3))], t4)', 'chain(t0, group(t1, t2), t3, group(t4, t5))'];
   const canvases = [...randomCanvases(seed, count), ...written.map(parseCanvas)];
   const runs = new Map(canvases.map((canvas, i) => [`native-${i}`, canvas]));

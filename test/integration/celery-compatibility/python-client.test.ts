@@ -127,7 +127,7 @@ describe('an unmodified Celery client that calls tasks of a TypeScript worker', 
   });
 });
 
-test('a Celery worker that restores unacknowledged messages every second takes no running task from a TypeScript worker', async () => {
+test("a Celery worker's visibility timeout does not requeue a long task that a TypeScript worker is still running", async () => {
   const options = {
     global_keyprefix: redis.connection().keyPrefix,
     visibility_timeout: 8,

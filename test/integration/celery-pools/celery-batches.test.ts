@@ -230,7 +230,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
     });
 
     test.runIf(index === 0)(
-      'the WorkerPool warns that the Celery app routes a task to a queue whose TaskQueue does not list that route, until the route is added',
+      "a WorkerPool warns when the Celery app's task routes differ from the TaskQueues' `routes`, until the missing route is added",
       async () => {
         const condition = { kind: 'WorkerPool', namespace, name: 'cpu', type: 'SettingsSafe' } as const;
         const { message } = await untilCondition(cluster.api, { ...condition, reason: 'RoutesDiffer' });
@@ -241,7 +241,7 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
     );
 
     test.runIf(index === 0)(
-      "a failed batch calls the errback of its step, and the errback's cost is recorded under its own name",
+      "a failed batch calls its step's errback, which then appears by name in the Workflow's cost breakdown",
       async () => {
         await space.run('bad', { task: 'soon', args: ['raise'], linkError: [{ task: 'alert' }] });
         await expect

@@ -69,7 +69,7 @@ test('a pod that stops removes the binding of its worker_direct queue from Redis
   expect(await bound()).toEqual([]);
 });
 
-test("a Celery pod reports the app's broadcast queues that it does not consume, and still runs Workflows and answers remote control", async () => {
+test('a Celery pod warns when the app defines a broadcast queue that the pod does not consume, and keeps working', async () => {
   const connection = redis.connection(2);
   const keys = brokerKeysOf(connection);
   const call = { id: 'from-go', task: 'note', args: ['x'], kwargs: {}, eta: new Date(Date.now() + 3_600_000) };

@@ -157,7 +157,7 @@ async function countClients(pattern: RegExp): Promise<number> {
 }
 const watching = () => countClients(/ flags=b .* cmd=blmove /g);
 
-test('an idle Celery worker waits with blocking Redis commands on at most sixteen queue lists, and still finds messages in its other lists', async () => {
+test('an idle Celery worker blocks on at most sixteen Redis lists, and still receives messages from its other queues and priorities', async () => {
   const queues = ['a', 'b', 'c', 'd', 'e'];
   const OWN_SETTINGS = JSON.stringify({ task_default_priority: 5 });
   // Behind the link the broker would count as another server than the results, and the worker would ping the latter.
@@ -177,7 +177,7 @@ test('an idle Celery worker waits with blocking Redis commands on at most sixtee
   await expect.poll(watching, within).toBe(16);
 });
 
-test('an idle worker finds a new message by polling when the workers that should wait on the Redis queue for it are all dead', async () => {
+test('an idle worker still finds a new message by polling when only dead workers are registered to watch its Redis queue', async () => {
   const { client, pod, begun } = await lab({ pool: 'threads' });
   const whole = brokerOf(server.connection()).client;
   await expect.poll(watching, within).toBe(1);

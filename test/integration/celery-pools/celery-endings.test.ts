@@ -315,7 +315,7 @@ test.concurrent.for([
   { name: 'the task behind a suspect', first: asSuspect, second: {} },
   { name: 'a suspect behind another task', first: {}, second: asSuspect },
 ])(
-  'on RabbitMQ, a task suspected of crashing a worker never runs beside another task, even while Redis is down ($name waits)',
+  'on RabbitMQ, a task suspected of crashing a worker runs alone, even while Redis is down (waiting task: $name)',
   async ({ first, second }, context) => {
     const { lab, ends } = await open(context, 'RabbitMQ', {
       pool: 'threads',

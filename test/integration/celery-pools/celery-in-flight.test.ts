@@ -129,7 +129,7 @@ test("an operator that starts after a pod has vanished requeues that pod's unack
   bench.end();
 });
 
-test("an operator leaves another cluster's workers on the same Redis out of its unacknowledged message counts, but still finds their tasks by id", async () => {
+test("an operator does not count the unacknowledged messages of another cluster's workers that share its Redis", async () => {
   const { broker, start, send, begun, read } = lab();
   await start('pod-a', { cluster: 'there' });
   await send('wait', 'one');

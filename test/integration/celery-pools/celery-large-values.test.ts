@@ -97,7 +97,7 @@ describe.each(kinds)(
       expect(await resultOf(spec)).toEqual([[[3 * MIB, 0], 1], { named: 2 * MIB }]);
     });
 
-    test('stores the name of its container image with a cached task result, as a TypeScript worker does', async () => {
+    test('records in the result cache which container image produced a result, as a TypeScript worker does', async () => {
       const cached = { task: 'measure', immutable: true, cache: { ttl: '1h' } };
       await resultOf({ group: [cached, { ...cached, args: [1], queue: 'typescript' }] });
       const { entries } = await new RedisCacheStore({ ...resultsOf(connection), namespaceUid: 'test' }).page('0', 0);
@@ -147,7 +147,7 @@ describe.each(kinds)(
       expect(args).toEqual([{ 'arpeggio.dev/value': expect.stringMatching(/^s3:/) as string, bytes: 2 * MIB + 2 }]);
     });
 
-    test('gets large values in tasks whose Celery app wraps each task call', async () => {
+    test('gets the full large value even if a custom task class wraps the call of the task', async () => {
       expect(await resultOf({ chain: [make(2), { task: 'in_context' }] })).toEqual(['in context', 2 * MIB]);
     });
   },

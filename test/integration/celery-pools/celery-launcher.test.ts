@@ -51,7 +51,7 @@ test.each<readonly [CeleryRelease, string, Pool]>([
   ['5.4.0', BASELINE_PYTHON, 'threads'],
   ['5.2.7', OLDEST_PYTHON, 'prefork'],
 ])(
-  'Celery %s on Python %s with the pool %s runs task after task without a pause',
+  'a worker of Celery %s on Python %s with the %s pool runs consecutive tasks without idling between them',
   async (release, pythonVersion, pool) => {
     const isGreen = pool === 'gevent' || pool === 'eventlet';
     const options = {

@@ -83,7 +83,7 @@ for each in [app.send_task('add', [1, n]) for n in range(10)]:
     ends.append(time.time())
 print(min(later - earlier for earlier, later in zip(ends, ends[1:])))`;
 
-test('a worker does not pause between tasks after it has reconnected', async () => {
+test('after reconnecting to the broker, a Celery worker runs consecutive tasks without idling between them', async () => {
   const release = '5.6.3';
   const pod = await start({}, { release, pool: 'threads' });
   await breakConnections();

@@ -92,7 +92,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(await workflows.callsOf('lone'), pod.output()).toEqual([{ id: 'lone', ...whole }]);
     });
 
-    test('gets a ChordError instead of the original exception in a Workflow created from a manifest, unless `errbackException: Original` is set', async ({
+    test('gets a ChordError if the canvas is instead written as a Workflow manifest, unless that sets `errbackException: Original`', async ({
       expect,
     }) => {
       const callOf = async (run: string, more: object) => {
@@ -105,9 +105,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(await callOf('wrapped', {}), pod.output()).toMatchObject(wrapped);
     });
 
-    test("gets the failed task's details also as the first task of a chain, and passes its result to the next task", async ({
-      expect,
-    }) => {
+    test('may itself be a chain, whose first task gets the details of the failure', async ({ expect }) => {
       const states = await failWith('chain', chain(task('new_style', ['chain']), task('then', ['chain'])));
       expect(states, pod.output()).toEqual(['Succeeded', 'Succeeded']);
       expect(await workflows.callsOf('chain')).toEqual([{ id: 'chain', ...whole }, { value: 'told' }]);

@@ -63,7 +63,7 @@ test.for([
     { broker: 'Redis', release: '5.7.0', pool: 'threads', after: ['failure'] } as const,
   ),
 ])(
-  'when a task sends SIGQUIT to its worker, the task runs again only if it had not ended ($after, $broker, $pool, Celery $release)',
+  'a task runs again after its worker receives SIGQUIT only if the task had not ended (cases: $after, $broker, $pool, Celery $release)',
   async ({ broker, after, ...kind }, context) => {
     const { lab, ends } = await open(context, broker, { ...kind, settings: { restarts_if_told: true } });
     for (const id of after) {
@@ -86,7 +86,7 @@ test.for([
     { message: 'end', reads: 2, release: '5.6.3' } as const,
   ),
 ])(
-  "a worker exits cleanly if SIGQUIT arrives while it reads a child process's report of a task's $message (Celery $release)",
+  'a Celery worker exits cleanly if SIGQUIT arrives just as a child process reports the $message of a task (Celery $release)',
   async ({ reads, release }, context) => {
     const { lab } = await open(context, 'Redis', { release, settings: { quits_within_read: true } });
     await lab.send('first', { way: 'return' });

@@ -123,7 +123,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       ['FAILURE', 'returns', /^noted$/, ["('returned',)", "('returned',)"]],
       ['SUCCESS', 'is replaced', /^noted$/, ["('replaced',)", "('replaced',)"]],
     ] as const)(
-      'a Workflow step gets the right outcome when its task stores the state %s itself and then %s',
+      "a state %s that a task stores itself decides the step's outcome only if the task then raises Ignore (the task %s)",
       async ([state, then, value, calls], { expect }) => {
         const next = { task: 'note', args: [state + then] };
         const ended = await workflows.run({ chain: [{ task: 'says', args: [state, then], link: [next] }, next] });

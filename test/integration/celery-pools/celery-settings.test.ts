@@ -43,7 +43,7 @@ async function podWith(
   return { pod, client, connection: place.connection, condition, python, notes: () => client.lrange('notes', 0, -1) };
 }
 
-test("Arpeggio's list of known Celery settings has no duplicates, and is tested against the oldest and newest supported Celery", ({
+test("Arpeggio's list of known Celery settings has no duplicates, and the tests of that list cover the oldest and newest supported Celery", ({
   expect,
 }) => {
   expect(judged.filter((name, at) => judged.indexOf(name) !== at)).toEqual([]);

@@ -39,7 +39,7 @@ describe.each([
     { release: '5.7.0', concurrency: 2, redis: 'Valkey 9.1' },
   ),
 ])(
-  "a Celery worker that asks Redis for a chain's next task while the current task still runs (Celery $release, concurrency $concurrency, $redis)",
+  "a Celery worker that prefetches a chain's next task from Redis while the current task runs (Celery $release, concurrency $concurrency, $redis)",
   ({ release, concurrency, redis }) => {
     let options = {};
     beforeAll(async () => void (options = redis === 'Redis' ? {} : { server: await otherServerPath(redis) }));
@@ -116,22 +116,19 @@ describe.each([
     test.each([
       { id: 'b', message: 'of another sender', draft: {} },
       { id: 'c', message: 'that is a retry', draft: { parentId: 'c-1', retries: 1 } },
-    ])(
-      "leaves a message $message in the queue while the worker's process is stopped by SIGSTOP",
-      async ({ id, draft }) => {
-        await start(`${id}-1`, `${id}-2`);
-        process.kill(-pod.pid, 'SIGSTOP');
-        try {
-          await server.brokerKeys().lpush('celery', chain([`${id}-other`], draft));
-          await expect.poll(hasWaitingClaim, within).toBe(false);
-          expect([await queued(), await inFlight()]).toEqual([[`${id}-other`], [`${id}-1`]]);
-        } finally {
-          process.kill(-pod.pid, 'SIGCONT');
-        }
-        await expect.poll(begun, within).toContain(`${id}-other`);
-        await expectEachRanOnce(`${id}-1`, `${id}-2`, `${id}-other`);
-      },
-    );
+    ])('does not prefetch any message other than that next task (a message $message)', async ({ id, draft }) => {
+      await start(`${id}-1`, `${id}-2`);
+      process.kill(-pod.pid, 'SIGSTOP');
+      try {
+        await server.brokerKeys().lpush('celery', chain([`${id}-other`], draft));
+        await expect.poll(hasWaitingClaim, within).toBe(false);
+        expect([await queued(), await inFlight()]).toEqual([[`${id}-other`], [`${id}-1`]]);
+      } finally {
+        process.kill(-pod.pid, 'SIGCONT');
+      }
+      await expect.poll(begun, within).toContain(`${id}-other`);
+      await expectEachRanOnce(`${id}-1`, `${id}-2`, `${id}-other`);
+    });
 
     test('keeps taking messages of other priorities during a slow task', async () => {
       proxy.lengthens = false;
@@ -161,7 +158,7 @@ describe.each([
       await expectEachRanOnce(`${id}-1`, `${id}-2`);
     });
 
-    test('runs each task once if its connection breaks while that request is still pending in Redis', async () => {
+    test('runs each task once if its connection breaks while the prefetch request is pending in Redis', async () => {
       await start('h-1', 'h-2');
       proxy.cut();
       await expect.poll(() => server.brokerKeys().exists(keys.voidedClaims('pod.1')), within).toBe(1);

@@ -18,7 +18,7 @@ test.each([
   ['Redis', '5.4.0', 'threads'],
   ['RabbitMQ', '5.7.0', 'prefork'],
 ] as const)(
-  'a task that must run alone after a worker crash runs once if the broker connection breaks while it waits for other tasks to end (%s, Celery %s, %s)',
+  'a task that is waiting to rerun alone after a worker crash runs only once, even if the broker connection breaks (%s, Celery %s, %s)',
   async (broker, release, pool) => {
     const [client, isRedis] = [server.client(), broker === 'Redis'];
     await client.flushall();

@@ -58,7 +58,7 @@ test.for<readonly [Pool, Broker]>([
   ...inFullRun(['prefork', 'RabbitMQ'], ...otherPools.map((pool) => [pool, 'Redis'] as const)),
   ...inFullRun(...otherPools.slice(1).map((pool) => [pool, 'RabbitMQ'] as const)),
 ])(
-  "Arpeggio's wrappers around a Celery task nest in the right order, whenever the task is registered (%s pool, %s)",
+  "Arpeggio's wrappers around a Celery task nest in the same order, however early or late the task is registered (%s pool, %s)",
   async ([pool, broker]) => {
     const expected = expectedIn(pool, broker);
     expect(await stacksIn(pool, broker, Object.keys(expected))).toEqual(expected);

@@ -261,7 +261,7 @@ describe("the chart's admission policies", () => {
     { why: 'a key is added', change: { op: 'add', path: '/spec/defaultQueue', value: 'cpu' } },
     { why: 'an empty list is added', change: { op: 'add', path: '/spec/link', value: [] } },
     { why: 'a key is removed', change: { op: 'remove', path: '/spec/finally' } },
-  ])("reject an edit to the immutable part of a Workflow's spec in which $why", async ({ change }) => {
+  ])("reject an edit to the immutable part of a Workflow's spec, such as when $why", async ({ change }) => {
     expect(await kubectl.refused([...patch, JSON.stringify([change])])).toContain(frozen);
   });
 
@@ -348,7 +348,7 @@ describe("the chart's admission policies", () => {
     });
   });
 
-  test("refuse a TaskQueue that turns clients' canvases into Workflows from a user who may not create Workflows", async () => {
+  test('refuse a TaskQueue with `spec.canvases`, which creates Workflows, from a user who may not create Workflows', async () => {
     const queue = (name: string, spec: object): object => object('TaskQueue', name, spec);
     await kubectl(['create', 'role', 'queues', '--verb=create,get,patch', '--resource=taskqueues.arpeggio.dev']);
     await kubectl(['create', 'rolebinding', 'queues', '--role=queues', '--user=writer']);

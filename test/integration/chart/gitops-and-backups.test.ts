@@ -106,7 +106,7 @@ test.each([
   ['WorkflowTemplate', 'Healthy', gate('template')],
   ['WorkflowTemplate', 'Degraded', { task: 'gate', args: [{ $parameter: 'undeclared' }] }],
 ] as const)(
-  "Argo CD's health check gives a %s the health status %s when its spec calls for that status",
+  "Argo CD's health check tells valid, suspended and invalid specs apart (a %s is rated %s)",
   async (kind, health, spec) => {
     const name = health.toLowerCase();
     await lab.space.create(kind, name, spec);
@@ -149,13 +149,13 @@ test.each([
   },
 );
 
-test('a Workflow that Flux would recreate after its TTL gets a warning', async () => {
+test('a Flux-managed Workflow with a TTL gets a warning that Flux will recreate it and so run it again', async () => {
   const labels = { 'kustomize.toolkit.fluxcd.io/name': 'apps' };
   await create({ name: 'for-ever', labels }, { ...gate('for-ever'), ttlAfterFinished: '1h', suspend: true });
   await lab.untilEvents('for-ever', ['Normal SuspendRequested', 'Warning RunsAgainAfterTtl']);
 });
 
-test('a finished Workflow does not run when it is restored from a backup, but does when it is created from its file or as a copy', async () => {
+test('a finished Workflow does not run again when it is restored from a backup, but a new one from the same manifest does run', async () => {
   lab.open('done');
   await lab.space.run('done', gate('done'));
   const { annotations, spec } = await saved('done', 'Succeeded');

@@ -38,7 +38,7 @@ beforeAll(async () => {
 
 afterAll(() => cluster.stop());
 
-test('for an old worker Deployment without pods, `kubectl arpeggio can-stop` succeeds only if a ready WorkerPool serves all its queues', async () => {
+test('`kubectl arpeggio can-stop` approves removing a Celery worker Deployment with no pods only if a ready WorkerPool serves all its queues', async () => {
   const { stdout, stderr } = await plugin('init', '--from=deployment/mail', '--follow', '--no-inspect');
   const path = join(sharedTempFolder(), 'can-stop-pools.yaml');
   writeFileSync(path, stdout);

@@ -90,7 +90,7 @@ const setLeaving = JSON.stringify({ spec: { leaving: true } });
 const sendChain =
   "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
 
-test('with the operator gone, clients keep sending canvases to it until `kubectl arpeggio leave` hands the queues back to plain Celery', async () => {
+test('after the operator is stopped, clients keep queueing canvases for it until `kubectl arpeggio leave` switches them back to plain Celery', async () => {
   await onBoth(async ({ python, backlog }) => {
     await python('current', `${sendKeyed}\nadd.apply_async((1, 2), countdown=86400)`);
     await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 3 });
@@ -116,7 +116,7 @@ test('with the operator gone, clients keep sending canvases to it until `kubectl
   });
 }, 240_000);
 
-test("an older client's canvas still gets its result when it is sent just as `kubectl arpeggio leave` removes the operator's RabbitMQ queue", async () => {
+test("a client of an earlier Arpeggio release gets its canvas's result even if the operator's RabbitMQ queue is being removed as it sends", async () => {
   operator ??= await startTestOperator(cluster.chart);
   const { name, client, python, patchBacklog, leave } = labs[1] as Lab;
   await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
@@ -129,7 +129,7 @@ test("an older client's canvas still gets its result when it is sent just as `ku
   await Promise.all([expect(sending).resolves.toBe('3'), patchBacklog('workflows')]);
 });
 
-test("a client raises an error if the operator's queue is deleted just before it publishes a canvas there, and then falls back to plain Celery", async () => {
+test("a client raises an error if the operator's queue is deleted while it sends a canvas, and sends its next canvas through plain Celery", async () => {
   const output = await (labs[1] as Lab).python('current', 'send_during_deletion(arpeggio_celery)');
   expect(output.split('\n')).toEqual([expect.stringMatching(/^the queue doomed was deleted while/), 'None 3']);
 });
@@ -191,7 +191,7 @@ test('after `kubectl arpeggio leave` hands busy queues back to Celery, a plain C
   });
 }, 240_000);
 
-test('while no operator runs, the request to hand a queue back to plain Celery reports dead workers that still hold unacknowledged messages', async () => {
+test('while no operator runs, handing a queue back to plain Celery reports how many dead workers still hold unacknowledged messages', async () => {
   await onBoth(async ({ name, servers, client, python, patchBacklog }) => {
     await client.del('test:gate');
     const [pod] = await Promise.all([

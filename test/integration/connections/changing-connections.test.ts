@@ -31,7 +31,7 @@ const merge = (path: string, body: object) => lab.cluster.api.call('PATCH', path
 const untilQueue = (name: string, reason: string) =>
   untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace, name, reason, withinMs: patiently.timeout });
 
-test('when a TaskQueue moves to another broker, it and its Workflows report the tasks left behind, which run when it moves back', async () => {
+test("tasks left on a TaskQueue's previous broker are reported, and run once the TaskQueue is switched back to that broker", async () => {
   const connection = lab.redis.connection(1);
   const other = {
     metadata: { name: 'other' },

@@ -144,7 +144,7 @@ describe.concurrent.for<Runtime>(['TypeScript', '5.7.0'])(
   'a worker (%s) whose connection Secret changes while it runs',
   { timeout: 300_000 },
   (runtime) => {
-    test('keeps its old password until Redis refuses it, and exits with an error if it must shut down without a valid one', async (context) => {
+    test('exits with an error and leaves its task unacknowledged if it shuts down while Redis refuses both its old and new password', async (context) => {
       const { url, port, client } = await serve(context, 'old');
       const pod = await startPod(runtime, both(url), context);
       await until(async () => expect(await client.keys('arp:w:*')).toHaveLength(1));

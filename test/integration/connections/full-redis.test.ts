@@ -201,7 +201,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
     });
 
     test.runIf(broker === 'RabbitMQ')(
-      'new tasks in a queue with per-key limits run, and a malformed canvas is dead-lettered',
+      'a queue with per-key limits still runs new tasks, and a malformed canvas is still dead-lettered',
       async () => {
         const sent = await python('send_keyed_and_unreadable()');
         await expect.poll(() => resultsOf(Object.keys(sent)), patiently).toEqual(sent);
@@ -223,7 +223,7 @@ describe.each([{ broker: 'Redis', release: '5.7.0' }, ...inFullRun({ broker: 'Ra
 
     // With RabbitMQ, no task begins without reserve.
     test.runIf(broker === 'Redis')(
-      "small results are still stored, and large results wait without being lost, even after Arpeggio's emergency memory in Redis is used up",
+      'small results are still stored, and large results are stored once memory is freed',
       async () => {
         const hold = (paused: boolean) =>
           Promise.all(

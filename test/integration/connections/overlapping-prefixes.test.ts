@@ -94,7 +94,7 @@ test("a TaskQueue blocked by another namespace's Redis prefix starts working, wi
   await expect.poll(waiting, { timeout: 60_000 }).toBe(1);
 });
 
-test('a queue added to a running WorkerPool is given to the pods only once Redis is reachable to check for key prefix conflicts', async () => {
+test("a queue that is added to a WorkerPool while Redis is down reaches the pool's Deployment only after Redis is back", async () => {
   const pool = { kind: 'WorkerPool', namespace: 'shop', name: 'mailers' } as const;
   await expect.poll(deployments, { timeout: 60_000 }).toMatchObject({ items: [{ spec: { replicas: 1 } }] });
   await redis.kill();

@@ -188,7 +188,7 @@ describe.concurrent('resource statuses, `kubectl arpeggio why` and `kubectl arpe
   );
 
   test(
-    'while a worker pod is disconnected from Redis, during which its task keeps running and another pod starts for new tasks',
+    'while one worker pod that is running a task is disconnected from Redis',
     { timeout: 400_000 },
     async ({ expect }) => {
       const server = await startServer();

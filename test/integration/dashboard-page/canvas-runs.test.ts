@@ -168,7 +168,7 @@ describe('`kubectl arpeggio`, for a canvas that runs without a Workflow object,'
     expect(await lab.isThere(`canvas-${id}`)).toBe(false);
   });
 
-  test("creates the run's Workflow in order to suspend it, without disturbing a running `watch` command", async () => {
+  test('creates a Workflow object when the run is suspended, and a `kubectl arpeggio watch` in progress continues', async () => {
     const id = await send(['held', 'after'], 'Running');
     const watching = viewer.arpeggio('watch', id);
     expect(await editor.arpeggio('suspend', id)).toMatchObject({ code: 0 });
@@ -194,7 +194,7 @@ describe('`kubectl arpeggio`, for a canvas that runs without a Workflow object,'
     await poll(() => wide('workflows', `canvas-${id}`)).toMatch(columns);
   });
 
-  test('creates a Workflow for a finished run, and that Workflow has the result', async () => {
+  test("creates a Workflow object on request for a finished run, with the run's result in its status", async () => {
     const id = await send(['first'], 'Succeeded');
     expect((await editor.arpeggio('promote', id)).stdout).toBe(`canvas-${id} now has a Workflow object\n`);
     expect(await lab.space.workflowStatus(`canvas-${id}`)).toMatchObject({ state: 'Succeeded', result: 'first' });

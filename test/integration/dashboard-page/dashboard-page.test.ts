@@ -322,7 +322,7 @@ describe("the dashboard, when a WorkerPool's only worker is busy,", () => {
   });
   afterAll(() => worker?.stop('SIGKILL'));
 
-  test('does not label the pool "Too small" while the reason for its backlog is unknown, and shows the running task in the list of workers', async () => {
+  test('does not advise that the pool is "Too small" while it is still unknown why tasks are waiting', async () => {
     const page = await open('#/pools');
     const row = page.getByRole('row').filter({ hasText: name });
     // After 20 seconds, the task that has never ended is named.

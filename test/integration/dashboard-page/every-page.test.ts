@@ -248,7 +248,7 @@ test("a traceback in the dashboard shows the stack frames of the user's code, an
   await texts.filter({ hasText: 'at calledByWorker' }).waitFor();
 });
 
-test("on a phone, the dashboard's menu shows its sections, and the pages of only the current section", async () => {
+test("on a phone, the dashboard's menu lists all sections but expands only the current one", async () => {
   const page = await open('#/', 'viewer', { viewport: { width: 360, height: 800 } });
   const links = page.getByRole('navigation', { name: 'Pages' }).getByRole('link');
   const shown = async () => (await links.allInnerTexts()).map((text) => text.split('\n')[0]);

@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
-test("in the dashboard, the task id of a chord that plain Celery runs leads to the log of the chord's failed task", async () => {
+test("looking up a plain Celery chord by its id in the dashboard shows the chord's failed task and that task's error", async () => {
   const env = { LEDGER: lab.connection.results, ARPEGGIO_POD_NAMESPACE: 'shop' };
   const options = { app, connection: lab.connection, env };
   const worker = await startLaunched({ ...options, podUid: 'ocr-1' });

@@ -92,7 +92,7 @@ test('with RabbitMQ, searching for or deleting a single waiting task says that t
   expect(await countOf()).toBe(1);
 });
 
-test('with RabbitMQ, waiting tasks that were moved to Redis for per-key limits can be listed and deleted, unlike those still in RabbitMQ', async () => {
+test('with RabbitMQ, kubectl can list and delete tasks that wait for a per-key limit, because those tasks are held in Redis', async () => {
   const place = brokerOf(withBroker(redis.connection(), rabbit.url));
   const rules = trafficRulesOf({ perKey: { key: 'task' }, maxParked: '1Ki' });
   await new RedisBroker(place).setRules(new Map([['mail', rules]]));

@@ -131,7 +131,7 @@ describe('a run in the history whose Workflow was deleted', () => {
     expect(why?.stdout).toMatch(/^night-1:\w{8} is a past run, which ended as Succeeded/);
   });
 
-  test('is resubmitted with its own parameters, and without the labels that the history API adds', async () => {
+  test("is resubmitted with its original parameters, and the new Workflow has no label with the old run's state", async () => {
     expect((await plugin('resubmit', 'night-1', '--name', 'again')).stdout).toBe('again submitted\n');
     expect(await lab.untilState('again', 'Succeeded')).toMatchObject({ result: 101 });
     expect(await kubectl('get', 'awf', 'again', '-o', 'jsonpath={.metadata.labels}')).not.toContain('Succeeded');

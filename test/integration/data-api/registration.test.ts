@@ -83,7 +83,7 @@ test('of two Helm releases, the first gets its APIService back after an outage',
   expect(await holder()).toBe(dataApiName);
 });
 
-test("a Helm release does not take over another release's APIService that has no timestamp, as Arpeggio 0.7.0 writes it", async () => {
+test('a Helm release does not take over an APIService that another release registered with Arpeggio 0.7.0', async () => {
   await releaseOf('without-role').ensure('other');
   await releaseOf(dataApiName).ensure('first');
   expect(await holder()).toBe('without-role');
@@ -107,7 +107,7 @@ test.for([
   ['was evicted by its node', false, {}, { status: { phase: 'Failed' } }],
   ['belongs to another release', false, { labels: { 'app.kubernetes.io/instance': 'staging' } }, {}],
 ] as const)(
-  'a stopping pod keeps the APIService registered only if another pod can serve it (the other pod %s, kept: %s)',
+  'a stopping pod leaves the APIService registered only if another pod can serve it (when the other pod %s: %s)',
   ([, want, metadata, rest]) => {
     const pod = { metadata: { name: 'other', ...metadata }, spec: { nodeName: 'cpu' }, ...rest };
     expect(isSuccessor(pod, { metadata: { name: 'own' } })).toBe(want);

@@ -225,7 +225,7 @@ describe('in a queue with per-key limits (`perKey`) and deduplication (`unique`)
     expect(ofViewer.join()).not.toMatch(/secret|quiet/);
   });
 
-  test('deleting a waiting call lets its duplicate wait in its place, and `kubectl arpeggio unschedule` moves all waiting tasks back to the broker queue', async () => {
+  test('deleting a waiting task marks it REVOKED, and leaves its duplicates waiting', async () => {
     await kubectl('delete', 'queuedtasks', '--field-selector', 'taskId=index-0');
     expect(await stateOf('index-0')).toBe('REVOKED');
     expect((await listed('-l', 'task=index')).map(({ parked }) => parked?.reason)).toEqual(['Debounce', 'Merged']);

@@ -137,7 +137,7 @@ describe('the check of push access to a registry, before an image is pushed,', (
     expect(said).not.toContain('hunter2');
   });
 
-  test('finds a Podman login that covers only a part of the registry', async () => {
+  test('uses a Podman login that is scoped to a repository path only for images under that path', async () => {
     logIn({});
     const folder = join(process.env['XDG_RUNTIME_DIR'] ?? '', 'containers');
     mkdirSync(folder);

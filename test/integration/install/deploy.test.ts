@@ -96,7 +96,7 @@ test('the deploy script lists all missing prerequisites at once, and changes not
   expect(await run('kubectl get crd,namespaces -o name')).not.toMatch(/arpeggio|shop/);
 });
 
-test('the deploy script names Helm, the cluster and the image repositories when all three are missing', async ({
+test('the deploy script reports a missing Helm, an unknown kubectl context and missing image repositories in one error', async ({
   onTestFinished,
 }) => {
   // ECR makes no repository by itself.

@@ -74,7 +74,7 @@ async function tinyRelease(owner: string, released = version): Promise<Release &
   return { ...release, folder };
 }
 
-test('publishing a release pushes nothing if the tag, the signing key, a file or an already published image is wrong', async () => {
+test('publishing a release pushes nothing if the tag does not match, the signing key is missing, a checksum fails or a published image differs', async () => {
   const { folder, images } = await tinyRelease('refused');
   const { key } = publisher;
   await expect(publishRelease(folder, { key, tag: 'v0.0.1' })).rejects.toThrow(

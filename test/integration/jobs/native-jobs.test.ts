@@ -124,7 +124,7 @@ test('looking up a plain Celery chain by its id shows the task that the chain wa
   expect(stored).not.toContain('s3cr3t');
 });
 
-test("`kubectl arpeggio tasks show` reports a pickled Celery chain's state as unknown until a worker has read it, and then reports its failure", async () => {
+test("`kubectl arpeggio tasks show` reports a pickled Celery chain's state as unknown while it is queued, and as failed once a task fails", async () => {
   const { python, cli, startWorker } = await openApp({ env: { SERIALIZER: 'pickle', BACKEND: 'rpc://' } });
   const id = await python('print((fail.s() | succeed.s()).apply_async().id)');
   expect(await cli('tasks', 'show', id)).toMatch(/it is not known whether .* only a worker can read/);

@@ -131,7 +131,7 @@ describe.each(kinds)('per-key limits and deduplication of equal task calls, with
   }, 400_000);
   afterAll(() => Promise.all([...pods.values()].map((pod) => pod.stop(0))));
 
-  test.each(kind.rows)('each caller gets the expected state and result in the scenario %s', (row) => {
+  test.each(kind.rows)('callers of equal tasks each get the correct task state and result (scenario: %s)', (row) => {
     expect(seen[row]).toEqual(rows[row]);
   });
 
@@ -149,7 +149,7 @@ describe.each(kinds)('per-key limits and deduplication of equal task calls, with
 
   if (kind !== prefork) return;
 
-  test('the task history shows which call a duplicate was merged into, and when that call fails, the duplicate is not dead-lettered', async () => {
+  test('the task history links a duplicate call to the call that ran in its place', async () => {
     await until(async () => {
       const notes = (await resultKeysOf(connection()).lrange(attemptEventListKey, 0, -1)).flatMap(
         (text) => (JSON.parse(text) as AttemptEventBatch).notes,
@@ -170,7 +170,7 @@ describe.each(kinds)('per-key limits and deduplication of equal task calls, with
     });
   });
 
-  test('a Workflow step with a large result shares it with an equal step of another Workflow, and with an equal call from a client', async () => {
+  test('equal calls from two Workflows and a client run once, and all three get the large result', async () => {
     const workflows = await CeleryWorkflows.open(connection(), 'celery', { valuesAbove: 64 * 1024 });
     try {
       const spec = { chain: [{ task: 'first', args: ['large', 'large'] }, { task: 'size' }] };

@@ -51,7 +51,7 @@ async function start(runtime: 'Celery' | 'TypeScript', queue: string): Promise<(
 
 // One after the other: a new worker could learn the revokes from a running one.
 test.for(['Celery', 'TypeScript'] as const)(
-  'on RabbitMQ, each call of a deduplicated %s task gets exactly one correct outcome, however it is called and however it ends',
+  'on RabbitMQ, every call of a deduplicated %s task gets exactly one outcome, for each way of calling the task and of ending it',
   { timeout: 600_000 },
   async (runtime, { expect, onTestFinished }) => {
     const [queue, urls] = [runtime.toLowerCase(), connection()];

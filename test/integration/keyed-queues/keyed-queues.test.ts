@@ -83,7 +83,7 @@ async function connect(name: string): Promise<void> {
 const times = <T>(count: number, each: T): T[] => Array.from({ length: count }, () => each);
 
 describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
-  test('runs tasks with other keys ahead of the many tasks that wait for one key, and removes waiting tasks on a timeout or a cancel', async () => {
+  test('does not make tasks with other keys wait behind a backlog of tasks for one key', async () => {
     await openQueue('turns', mutex);
     const group = [...times(300, step('turns', 'loud', 'loud')), step('turns', 'late', 'late')];
     await lab.space.create('Workflow', 'loud', { group });
@@ -145,7 +145,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     expect(lab.calls('shared')).toHaveLength(1);
   });
 
-  test("finishes a client's chain with one key while many chains with another key wait, when the workers run the chains without the operator", async () => {
+  test("does not make a client's chain wait behind a backlog of chains that have another key", async () => {
     await openQueue('small', mutex);
     const site = await canvasClientIn(lab, namespace, lab.connection);
     await site.letWorkersDrive('small');
@@ -164,7 +164,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     expect(lab.calls('many')).toHaveLength(160);
   });
 
-  test('scales up only for tasks that may start, and returns held-back tasks to the broker queue when its limits are removed', async () => {
+  test('scales its WorkerPool up only for tasks that the limits allow to start', async () => {
     const unique = [{ task: 'calm', debounce: '1h' }];
     await openQueue('cold', { ...mutex, unique }, { autoscaling: { maxReplicas: 4 } });
     const calm = messagesOf(['c', 'c', 'd'], 'calm');
@@ -187,7 +187,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     { name: 'renamed', spec: { queueName: 'other-name' } },
     { name: 'moved', spec: { connection: 'elsewhere' } },
   ])(
-    'moves tasks that wait for a per-key limit back to the old broker queue, and reports them in its status, when the queue is $name',
+    'returns tasks that wait for a per-key limit to their original broker queue when the TaskQueue is $name',
     async ({ name, spec }) => {
       if (spec.connection !== undefined) await connect(spec.connection);
       await openQueue(name, mutex);
@@ -229,7 +229,7 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     });
   });
 
-  test('warns about workers of Arpeggio 0.4.0, and reports them as too old once the queue sets `includeScheduled`, which they do not support', async () => {
+  test('makes a WorkerPool with Arpeggio 0.4.0 workers report WorkersTooOld once the queue uses the newer option `includeScheduled`', async () => {
     await openQueue('first', { unique: [{ task: 'work' }] }, { replicas: 1 });
     await soon(async () => expect(await podUidOf('first')).not.toBe(''));
     const released = unpackProgram('64288eb2', 'worker');

@@ -131,7 +131,7 @@ describe.each(kinds)('equal task calls that are merged into one execution ($name
     rmSync(gates, { recursive: true, force: true });
   });
 
-  test.each(Object.entries(kind.rows))('every caller sees the expected outcome in the scenario %s', (row, expected) => {
+  test.each(Object.entries(kind.rows))('give each caller the correct outcome (scenario: %s)', (row, expected) => {
     expect(seen[row]).toEqual(expected);
   });
 

@@ -245,7 +245,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a a199');
     });
 
-    test('runs an older duplicate when the newer equal calls have expired or were revoked, and fails the duplicates of a poison message', async ({
+    test('runs an older duplicate of a call when the newer duplicates have expired or were revoked', async ({
       expect,
     }) => {
       const [gone, poison] = [rowOn('main', 'gone', expect), rowOn('main', 'poison', expect)];
@@ -330,7 +330,7 @@ print(chord(members)(app.signature('collect', queue='main')).get(), retried.get(
       await haveBegun('a2');
     });
 
-    test("consumes from RabbitMQ only while the operator is not itself moving the queue's messages to Redis", async ({
+    test("stops consuming from RabbitMQ while the operator is moving the queue's messages to Redis, and resumes afterwards", async ({
       expect,
     }) => {
       const listeners = async () => (await transport.count(['main'])).get('main')?.listeners;

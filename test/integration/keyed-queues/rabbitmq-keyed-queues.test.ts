@@ -16,7 +16,7 @@ const [newGate, redis, rabbit] = [gateFixture(), redisFixture(), rabbitFixture()
 const until = (check: () => Promise<void>): Promise<void> => vi.waitFor(check, { timeout: 90_000, interval: 30 });
 const queue = 'celery';
 
-test("on RabbitMQ, a limit of one running task per key still holds after a worker dies, and merged calls get the rerun's result", async () => {
+test('on RabbitMQ, a deduplicated task runs again after its worker dies, and its duplicate gets the same result', async () => {
   const connection = withBroker(redis.connection(), rabbit.url);
   const { client, prefix } = brokerOf(connection);
   const transport = openAmqp({ address: rabbit.address, name: 'test' });

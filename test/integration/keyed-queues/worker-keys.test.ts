@@ -169,7 +169,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
     ['doomed-1', 'Ended', 'FAILURE'],
     ['expired-1', 'Gone', 'REVOKED'],
   ])(
-    'have the outcome recorded for the duplicates before any client can see the final state of the call they were merged into (call %s, recorded as %s, state %s)',
+    'have their shared outcome recorded in Redis before any client can read it (call %s, recorded as %s, state %s)',
     async (id, how, status) => {
       const before = await commandsBeforeResult(id, status);
       expect(before.filter((each) => each.includes(` ${id} ${how} `))).not.toEqual([]);
@@ -177,7 +177,7 @@ print(json.dumps({each.id: [each.state, each.result] for each in results}, defau
   );
 
   // A stored revoke removes the survivor in Redis, so no worker has to report it.
-  test('have a duplicate queued to run in place of a revoked call before any client can see that call as REVOKED', async () => {
+  test('have a duplicate queued as a replacement before a revoked call is shown as REVOKED', async () => {
     const before = await commandsBeforeResult('revoked-1', 'REVOKED');
     expect(before).toContainEqual(expect.stringMatching(/^ZADD \S+\$line\$ \d+ revoked-2$/));
   });

@@ -144,7 +144,7 @@ test.each(inFullRun('SIGTERM' as const))(
 );
 
 test.each(['thread', ...inFullRun('inline')])(
-  'a TypeScript worker fails no task when every %s task leaves an unhandled promise rejection, and reports that it keeps reloading its task modules',
+  'a TypeScript worker reloads its task modules and fails no task when tasks keep leaving unhandled promise rejections (%s mode)',
   async (task) => {
     const { worker, run, leases } = await start(task);
     const loads: unknown[] = [];

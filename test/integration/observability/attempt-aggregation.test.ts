@@ -70,7 +70,7 @@ test.each([
   { why: 'began an hour after the first TaskQueue', askedAgoMs: 86_400_000, inUseForMs: 3_600_000, warns: true },
   { why: 'began late, but before the asked time', askedAgoMs: -1, inUseForMs: 3_600_000, warns: false },
 ])(
-  'a list of task attempts warns of missing data only if recording began after tasks in the requested period could have run (recording $why, warns: $warns)',
+  'the task history warns of missing data only if tasks could have run before recording began (recording $why, warning expected: $warns)',
   async ({ askedAgoMs, inUseForMs, warns }) => {
     const { fold, turns } = openPlace();
     await fold();
@@ -232,7 +232,7 @@ test('an old failure and its traceback expire, although other tasks keep succeed
   expect(await failuresAfter(9)).toEqual([0, 0, 0]);
 });
 
-test('a flood of task attempts is counted in full within the storage limits, and pushes neither a failure nor a rare task out of the history', async () => {
+test("a flood of successful tasks stays within the task history's size limit, and evicts neither a failed task nor a rarely called one", async () => {
   const { client, prefix, kept, write, drain, succeeded } = openPlace();
   const [rare, failed] = [
     noteOf('rare', { endedAtMs: nowMs - 1 }),

@@ -68,7 +68,7 @@ test("the operator's metrics count the tasks of a Workflow by queue and outcome,
   expect(await scrape('/')).toContain('/metrics');
 });
 
-test('in the metrics, the wait time and run time of a task that the operator saw running add up to its total time', async () => {
+test("the metrics for a task's wait time and run time add up to the metric for its total time", async () => {
   await lab.space.create('Workflow', 'timed', { task: 'gate', args: ['timed'], queue: 'nobody' });
   await lab.untilStatus('timed', ({ running }) => running === 1);
   const worker = await lab.startWorker({ queues: 'nobody' });

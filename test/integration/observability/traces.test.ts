@@ -133,7 +133,7 @@ test("kubectl describe prints no control character of a task's error", async () 
   expect(printed).not.toMatch(/[^\n\P{C}]/u);
 });
 
-test("when stable span names are enabled, a Workflow's span name omits the name of the individual run", async () => {
+test('with the option for stable span names, a Workflow\'s span is named "workflow", without the Workflow\'s own name', async () => {
   const traces = new OtlpTraces({ service: 'stable', about: {}, ratio: 1, hasStableNames: true, log: console });
   onTestFinished(() => traces.close());
   const span = { traceId: '3'.repeat(32), isSampled: true, kind: 'Internal', startMs: 1, endMs: 2 } as const;

@@ -92,7 +92,7 @@ test('a CronWorkflow with a large spec runs a large WorkflowTemplate', async () 
     .toMatchObject({ status: { conditions: [{ reason: 'Valid' }] } });
 });
 
-test('the default TTL applies only if neither a Workflow nor its template sets one, and not to Workflows that Argo CD would recreate', async () => {
+test('a Workflow gets the default TTL unless it or its template sets a TTL, or Argo CD manages it', async () => {
   await lab.space.create('WorkflowTemplate', 'kept', { ...small, ttlAfterFinished: '7d' });
   await create('plain', small, 'Succeeded');
   await create('own', { ...small, ttlAfterFinished: '1h' }, 'Succeeded');

@@ -107,7 +107,7 @@ async function pass(step: number): Promise<void> {
   for (const name of names) await lab.untilCalled(`${name}${step + 1}`);
 }
 
-test('operators do not divide the namespaces among themselves while an operator with partitioning turned off holds the Lease', async () => {
+test('operators do not partition the namespaces among themselves while an operator with partitioning turned off is the leader', async () => {
   await startPlain();
   for (const space of spaces) {
     const chain = steps.map((step) => ({ task: 'gate', args: [`${space.name}${step}`], immutable: true }));
@@ -139,7 +139,7 @@ test('the namespaces are redistributed when two more operators join, and each op
     await expect.poll(() => scraped(metric), patiently).toEqual(await readShares());
 });
 
-test('when one of several operators that divide the namespaces is killed while it holds the Lease, only its namespaces move to the others', async () => {
+test('when the leader of several operators that partition the namespaces is killed, only its own namespaces are reassigned', async () => {
   const [before, killed] = [await readShares(), await holder()];
   await endPod(killed, 'SIGKILL');
   let after = before;
@@ -160,7 +160,7 @@ test("operators that divide the namespaces each store their own queue names in a
   await expect.poll(stored, patiently).toEqual(Object.fromEntries(rows));
 });
 
-test('on a rollback to a single leader, that operator leads only after the last partitioned operator stops, and every task runs once', async () => {
+test('when namespace partitioning is turned off, the single new operator becomes the leader only after the last old operator has stopped', async () => {
   const [last = '', ...others] = pods.keys();
   for (const name of others) await endPod(name, 'SIGTERM');
   await expect.poll(readShares, patiently).toEqual({ [last]: names.toSorted().join(' ') });

@@ -186,7 +186,7 @@ describe('with an operator, tasks that wait for their eta', () => {
   );
 
   test.each(['redis', 'rabbit'] as const)(
-    'make a WorkerPool on %s scale up to only one pod, while tasks that can run at once make it add more',
+    'make a WorkerPool on %s start only one pod, whereas tasks without an eta make it scale up further',
     async (broker) => {
       const name = `sort-${broker}`;
       const { connection, python } = lab(

@@ -62,7 +62,7 @@ describe('reading queue depths from Redis', () => {
     );
   });
 
-  test('finds every queue that Celery workers outside Arpeggio consume, even among many or large unacknowledged messages of another queue', async () => {
+  test('detects each queue that Celery workers outside Arpeggio consume, even if another queue has far more unacknowledged messages', async () => {
     const entry = (queue: string, bytes = 0): string => JSON.stringify([{ body: 'x'.repeat(bytes) }, '', queue]);
     const entries = Array.from({ length: 300 }, (_, at) => [`tag-${at}`, entry('busy', at < 20 ? 10_000 : 0)]);
     const held = Object.fromEntries([...entries, ['tag-last', entry('quiet')]]) as Record<string, string>;

@@ -252,7 +252,7 @@ test.each<CeleryRelease>(['5.7.0', ...inFullRun('5.2.7')])(
   },
 );
 
-test('a long task, whose message the worker moves from RabbitMQ to Redis, runs once if the RabbitMQ connection breaks before that move', async () => {
+test('a long task runs only once if its RabbitMQ connection breaks before the worker has moved its unacknowledged message to Redis', async () => {
   const { client, keys, start, send, begun, read } = lab();
   await start('pod-a', { concurrency: 2, settings: { holdSeconds: 6 } });
   await send(['wait', 'long']);
@@ -292,7 +292,7 @@ test.each([
   ['5.7.0', 'still runs'],
   ['5.2.7', 'has ended'],
 ] as const)(
-  'a Celery %s worker that lost its connection as a task arrived does not run that task if the copy redelivered to another worker %s',
+  'a Celery %s worker drops a task that it received just before disconnecting, if the redelivered copy %s in another worker',
   async (release, copy) => {
     const { client, queue, other, start, send, begun, read } = lab();
     const link = await openTcpSwitch(rabbit.address.port);

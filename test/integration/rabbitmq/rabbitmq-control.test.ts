@@ -88,7 +88,7 @@ test("on RabbitMQ, the operator uses Celery's remote control to find and revoke 
   });
 });
 
-test("a canvas that a client sent stays in RabbitMQ until the operator removes it, and the client's revoke reaches the operator", async () => {
+test('a canvas message stays in RabbitMQ until the operator acknowledges it, even after the operator has read it', async () => {
   const options = { transport, questions: workers.questions, client: redis.client(), prefix: 'books:' };
   const [first, second] = [new RabbitCanvases(options), new RabbitCanvases(options)];
   const revoked = vi.fn();

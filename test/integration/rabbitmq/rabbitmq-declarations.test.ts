@@ -98,7 +98,7 @@ test.each([
   },
 );
 
-test("a message that a worker requeues without running it does not count against a quorum queue's delivery limit, but one that its task rejects does", async () => {
+test("only a task's own reject counts against a quorum queue's delivery limit, not a worker's requeue of a task that never started", async () => {
   const deadLetters = { 'x-dead-letter-exchange': '', 'x-dead-letter-routing-key': 'given-up' };
   const args = { 'x-queue-type': 'quorum', 'x-delivery-limit': 1, ...deadLetters };
   await rabbit.manage('PUT', '/queues/VHOST/given-up', { durable: true });

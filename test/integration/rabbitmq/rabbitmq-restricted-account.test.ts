@@ -36,7 +36,7 @@ afterAll(async () => {
   proxy.close();
 });
 
-test('the RabbitMQ health check passes for a restricted account that has no permission on the resource that the check probes', async () => {
+test('the RabbitMQ health check passes for an account with restricted permissions', async () => {
   expect(await transport.findFailure()).toBeUndefined();
 });
 
@@ -45,7 +45,7 @@ test('a RabbitMQ queue that the account may not access does not hide the depth o
   await expect(transport.waiting(['other'])).rejects.toMatchObject({ isForbidden: true });
 });
 
-test("a client whose RabbitMQ account cannot check that the operator's queue exists sends canvases there only if Redis lists that queue", async () => {
+test("a client whose RabbitMQ account may not inspect the operator's queue checks in Redis that the operator reads that queue", async () => {
   await redis.client({ db: 0 }).hset(new BrokerKeys(`arp:amqp:${rabbit.address.vhost}:`).traffic, 'read', '0 0 0 0 1');
   const source = `
 from celery import Celery

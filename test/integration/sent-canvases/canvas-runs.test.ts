@@ -79,7 +79,7 @@ test.each(runKinds)(
 );
 
 test.each(runKinds)(
-  "the operator creates a Workflow object for a client's canvas once a task runs for long, but not while the task only waits in a queue (%s canvas)",
+  "a client's canvas gets a Workflow object when one of its tasks runs for a long time, but not for a long wait in a queue (%s canvas)",
   async (kind) => {
     const [long, after] = [`long-${kind}`, `after-long-${kind}`];
     const waits = await site.send(call('gate', 'open', { queue: 'nobody' }), { queue: 'curious', kind });
@@ -161,7 +161,7 @@ test('a canvas that is too large for a Kubernetes object gets an abridged Workfl
   await expect.poll(() => site.stored.offloadedUids()).toEqual([]);
 });
 
-test('arguments hidden by `argsrepr` are still passed to a retried task after a change of leader, but are not stored in any visible spec', async () => {
+test('arguments hidden by `argsrepr` appear in no Workflow spec, but a retried task still receives them', async () => {
   const hiding = { argsrepr: '(***)' };
   const id = await site.send(chain(call('gate', 'open'), { ...call('fickle', 'sesame', hiding), immutable: true }));
   const quiet = await site.send(call('gate', 'open', hiding), { kind: 'usual' });
@@ -200,7 +200,7 @@ test('a new operator leader continues the canvases that run without a Workflow o
   for (const id of queued) await site.untilEnd(id, 'REVOKED');
 });
 
-test('a new operator leader finishes creating the Workflow object of a running canvas, and ignores a copy of that object in another namespace', async () => {
+test('a new operator leader adopts the Workflow object that the previous leader had just created for a running canvas', async () => {
   const id = await site.send(call('gate', 'halfway'), { kind: 'usual' });
   await lab.untilCalled('halfway');
   await operator.stop();
@@ -227,7 +227,7 @@ test('a new operator leader finishes creating the Workflow object of a running c
   expect([lab.calls('halfway').length, (await other.workflowStatus(nameOf(id))).runUid]).toEqual([1, undefined]);
 });
 
-test("each task of a chain runs once if the operator stops while taking over the sending of the chain's tasks from the workers", async () => {
+test('no task of a chain runs twice if the operator restarts while it is taking control of the chain from the workers', async () => {
   const id = await site.send(chain(call('gate', 'between'), call('gate', 'after-between')));
   await lab.untilCalled('between');
   await operator.stop();
@@ -256,7 +256,7 @@ test("a client's canvas that waits for a missing TaskQueue survives a loss of al
   await site.untilEnd(id, 'SUCCESS').finally(() => worker.stop('SIGKILL'));
 });
 
-test('arguments hidden by `argsrepr` survive a Redis data loss until the operator restarts, after which a retry asks to send the canvas again', async () => {
+test('retrying a canvas whose `argsrepr`-hidden arguments were lost from Redis fails, with the advice to send the canvas again', async () => {
   const hidden = { ...call('fickle', 'lost-secret', { argsrepr: '(***)' }), immutable: true };
   const id = await site.send(chain(call('gate', 'wiped'), hidden), { queue: 'objects' });
   await Promise.all([lab.untilCalled('wiped'), untilObject(id)]);
@@ -284,7 +284,7 @@ test('when many canvases fail, only a limited number get Workflow objects, and t
   await site.untilEnd(name.replace('canvas-', ''), 'SUCCESS');
 });
 
-test('unfinished canvases that clients sent get Workflow objects when the last TaskQueue is deleted, and are revoked when their namespace is deleted', async () => {
+test("a client's unfinished canvases are revoked when their namespace is deleted", async () => {
   const open = async (namespace: string, db: number) => {
     const space = await openTestNamespace(lab.cluster.api, namespace, redis.connection(db));
     await space.create('TaskQueue', 'default', {});

@@ -150,7 +150,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
     });
 
     test.runIf(broker === 'Redis')(
-      'the operator waits for a slow worker to report the queue and priority of a task before it starts a canvas with that task',
+      "the operator delays a canvas until a slow worker has told it which queue and priority the canvas's task uses",
       async () => {
         await space.create('TaskQueue', 'own', { queueName: 'fresh' });
         const env = { FURTHER_TASKS: 'fresh' };
@@ -281,7 +281,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
         );
       });
 
-      test("keeps a canvas from starting that is waiting for the queue's limit on running canvases", async () => {
+      test("prevents a canvas from ever starting if it is still waiting for the queue's `maxRunning` limit", async () => {
         const ids = await python([
           "send = lambda gate: app.send_task('arpeggio.run', [stuck.si(gate)], queue='narrow')",
           "first, second, third = send('one'), send('two'), send('three')",
@@ -347,7 +347,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
       ]);
     });
 
-    test('a WorkerPool that would consume the queue from which the operator takes canvases is reported', async () => {
+    test('a TaskQueue from which the operator takes canvases reports an error if a WorkerPool would also consume it', async () => {
       await space.create('TaskQueue', 'served', { canvases: {} });
       await space.create('WorkerPool', 'thief', { queues: ['served'], image: 'none', replicas: 0 });
       const { message } = await untilCondition(cluster.api, {

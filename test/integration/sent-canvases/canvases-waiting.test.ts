@@ -100,7 +100,7 @@ describe.each([
   // It returns what an operator has held in an order of its own.
   { namespace: 'rabbit', queue: 'quorum', changesLeader: false },
 ])('a queue that runs one canvas at a time (`maxRunning: 1`, queue $queue)', ({ namespace, queue, changesLeader }) => {
-  test("keeps other canvases waiting in order, but starts the canvases that the running canvas's own tasks send", async () => {
+  test('makes other canvases wait in order, but immediately starts a canvas that a task of the running canvas sends', async () => {
     const { send, read, resultOf, untilState, condition } = clientOf(namespace, queue);
     const gate = (name: string): string => `${queue}-${name}`;
     await send(call(gate('outer')));
@@ -135,7 +135,7 @@ describe.each([
   });
 });
 
-test("when running canvases reach the queue's limit on total message size, a large canvas waits, but small ones and those sent by tasks still start", async () => {
+test("a large canvas waits while the running canvases have reached the queue's total size limit, but a small canvas still starts", async () => {
   const { send, resultOf, untilState, condition } = clientOf('site', 'heavy');
   await send(long('filling'));
   await lab.untilCalled('filling');
@@ -151,7 +151,7 @@ test("when running canvases reach the queue's limit on total message size, a lar
   lab.open('filling');
 });
 
-describe("when a queue for clients' canvases has reached its limit of unfinished Workflow objects", () => {
+describe('when the operator has reached its limit of unfinished Workflow objects for canvases that clients send', () => {
   const client = () => clientOf('site', 'plain');
   const waiting: string[] = [];
   const live = async (): Promise<number> => {
@@ -222,7 +222,7 @@ describe("when a queue for clients' canvases has reached its limit of unfinished
   });
 });
 
-test("a TaskQueue for clients' canvases reports when a resource quota keeps its canvases waiting", async () => {
+test('a TaskQueue reports when its canvases cannot start because a ResourceQuota forbids creating their Workflows', async () => {
   const { send, untilState, condition } = clientOf('rabbit', 'quorum');
   const [quotas, hard] = ['/api/v1/namespaces/rabbit/resourcequotas', { 'count/workflows.arpeggio.dev': '0' }];
   await lab.cluster.api.expect('POST', quotas, { metadata: { name: 'none' }, spec: { hard } });

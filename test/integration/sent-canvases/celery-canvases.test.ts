@@ -72,7 +72,7 @@ describe.each<CeleryRelease>(['5.7.0', '5.4.0', '5.2.7'])('a canvas of a Celery 
   });
 });
 
-test('a random canvas has the same expected outcome after a Celery client has serialized it, unless it hits a known Celery defect', async () => {
+test('serializing a random canvas in a Celery client does not change what the canvas computes, apart from known Celery defects', async () => {
   const canvases = randomCanvases(11, 300).filter((canvas) => defectsIn(canvas).length === 0);
   expect(canvases.length).toBeGreaterThan(100);
   const source = [

@@ -116,7 +116,7 @@ describe.each<{ release: CeleryRelease; broker: string; db: number }>([
     ]);
   });
 
-  test('do not cost the Workflow its result if the client deletes the results stored under them while no operator runs', async ({
+  test('can have their results deleted by the client while no operator runs, and the Workflow still gets its result', async ({
     expect,
   }) => {
     const [plan, uid] = [planWithIds({ task: 'at_gate', name: 'f', args: ['f'] }), randomUUID()];

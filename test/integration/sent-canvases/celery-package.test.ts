@@ -144,7 +144,7 @@ show((context.s() | context.s(size=1))().get(timeout=100))`);
       expect(shown).toEqual([['ann', 'acme', 'celery'], 'ann', isWorkerDriven ? null : 'acme', 'big']);
     });
 
-    test("progress that an earlier task stored under a later task's id is still there when the later task starts", async () => {
+    test('a PROGRESS state that one task stores under the id of a later task is not overwritten when the later task starts', async () => {
       const shown = await python(`
 show((progress.si('job') | own_state.si().set(task_id='job'))().get(timeout=100))`);
       expect(shown).toBe('PROGRESS');

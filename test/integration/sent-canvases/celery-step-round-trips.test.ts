@@ -76,7 +76,7 @@ show([
       expect(shown).toEqual([[1, 1, 1], [1], [1], [1]]);
     });
 
-    test("takes extra round trips, to keep Celery's order of writes, if there is a hook, a group, a large value or a patched backend", async () => {
+    test('takes extra round trips to Redis if the task has a hook, is followed by a group or returns a large value', async () => {
       const shown = await python(`
 trips = [
     trips_of('hook', (counted.s(1, 'hook') | hooked.s())()),
@@ -90,7 +90,7 @@ show([[each >= 3 for [each] in trips], redacted])`);
       expect(shown).toEqual([[true, true, true], '*']);
     });
 
-    test("sends the next task exactly once if Redis's reply is lost, and does not send it if the operator has taken over the chain", async () => {
+    test("sends the next task exactly once if Redis's reply is lost", async () => {
       const shown = await python(`
 trips_of('lost reply', (counted.s(1, 'lost reply') | note.s('after'))())
 result = (echo.s('taken') | held.s() | note.s('taken'))()
@@ -103,7 +103,7 @@ show([notes.llen('after'), notes.llen('taken'), claims_of(result), stored['statu
       expect(shown).toEqual([1, 0, ['Succeeded', null, null], 'SUCCESS', false]);
     });
 
-    test("sends the next task exactly once if Redis's reply is lost and Arpeggio's state for the chain is missing from Redis", async () => {
+    test("sends the next task exactly once even if Redis both drops its reply and loses the chain's state", async () => {
       const shown = await python(`
 keys = ['lost reply and record', 'lost reply without record']
 for key in keys:
@@ -120,7 +120,7 @@ show([result.parent.state, claims_of(result).count('Succeeded'), notes.llen('lim
       expect(shown).toEqual(['SUCCESS', 2, 1, 0]);
     });
 
-    test('writes the same bytes to Redis as a worker of Arpeggio 0.6.0 that runs other tasks of the same chain', async () => {
+    test('writes the same data to Redis as Arpeggio 0.6.0 does, so that workers of both versions can share a chain', async () => {
       const shown = await python(`
 shared = chain(invert.s(2), *(invert.s().set(queue=queue) for queue in ('released', 'celery', 'released')))()
 show([shared.get(timeout=100), claims_of(shared), written_by('celery'), written_by('released')])`);

@@ -127,7 +127,7 @@ show([{how: [*claims_of(each), each.state] for how, each in results.items()}, re
       ]);
     });
 
-    test("a worker sends no next task after the operator has taken over the canvas, and acts as plain Celery if the canvas's state is missing from Redis", async () => {
+    test('a worker does not send the next task once the operator has taken control of the canvas', async () => {
       const shown = await python(`
 def ends(key, change, error=False):
     result = (held.s(key, error) | echo.s()).on_error(note.s(key))()
@@ -148,7 +148,7 @@ show([ends('a', take_over), ends('b', take_over, error=True)[::2], notes.llen('b
       ]);
     });
 
-    test("progress that an earlier task stored under a later task's id is still there when the later task starts", async () => {
+    test('a PROGRESS state that one task stores under the id of a later task is not overwritten when the later task starts', async () => {
       const shown = await python(`
 job = str(uuid4())
 shown = (progress.si(job) | state_of.si().set(task_id=job))()
@@ -157,7 +157,7 @@ show([shown.get(timeout=100), hooks.get(timeout=100), claims_of(hooks)])`);
       expect(shown).toEqual(['PROGRESS', [42, 1], ['Succeeded', 'Succeeded']]);
     });
 
-    test('the copies of results that the operator needs to continue a canvas outlast a short `result_expires`', async () => {
+    test("the operator's own copies of task results are kept for longer than the app's short `result_expires`", async () => {
       const shown = await python(`
 result = (echo.s(1) | echo.s())()
 result.get(timeout=100)
@@ -168,7 +168,7 @@ show([sum(notes.ttl(key) > 3600 for key in copies), 0 < notes.ttl(f'celery-task-
       expect(shown).toEqual([2, true]);
     });
 
-    test('a client queues its canvas for the operator when direct sending to workers is turned off, and a failed publish leaves no state in Redis', async () => {
+    test("a client sends its canvas to the operator's queue instead when sending directly to workers is turned off", async () => {
       const shown = await python(`
 from unittest.mock import patch
 records, waiting = lambda: notes.hlen('${rule.indexPrefix}records'), app.connection().SimpleQueue('workflows').qsize

@@ -183,9 +183,7 @@ describe.concurrent('a canvas whose workers send each next task themselves', () 
     await expect.poll(() => site.resultOf(id)).toMatchObject({ status: 'SUCCESS', result: 'open' });
   });
 
-  test('is taken over by the operator, which then sends the tasks, when the TaskQueue of a later task is deleted', async ({
-    expect,
-  }) => {
+  test('is handed over to the operator when the TaskQueue of one of its later tasks is deleted', async ({ expect }) => {
     const id = await site.send(
       chain(call('gate', 'open', { countdown: 3_600 }), call('gate', 'open', { queue: 'going' })),
     );
@@ -380,7 +378,7 @@ test("canvases beyond the operator's memory capacity wait in Redis, and do not b
   await site.untilEnd(ids.at(-1) ?? '', 'SUCCESS').finally(() => worker.stop('SIGKILL'));
 });
 
-test('on RabbitMQ, canvases whose workers send each next task themselves survive a retry, a change of leader and an outage, and can be cancelled', async () => {
+test('on RabbitMQ, canvases whose workers send each next task themselves keep running through a change of operator leader, and can be cancelled', async () => {
   const space = await openTestNamespace(lab.cluster.api, 'small-rabbit', withBroker(redis.connection(1), rabbit.url));
   await space.create('TaskQueue', 'default', {});
   await space.create('TaskQueue', 'patient', { canvases: { workflowAfter: '1h' } });
