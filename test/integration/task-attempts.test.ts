@@ -105,7 +105,7 @@ async function list<Item>(namespace: string, plural: string, selector = ''): Pro
 const attempts = (namespace: string, selector = ''): Promise<TaskAttempt[]> =>
   list(namespace, 'taskattempts', selector);
 
-test('failures of tasks that store no result are still listed, grouped by error and with tracebacks, only in their own namespace', async () => {
+test('failures of tasks that store no result are still listed, grouped by error and with tracebacks', async () => {
   const ids: string[] = [];
   for (let at = 0; at < 9; at += 1) ids.push(await send('celery', 'fail', ['a secret']));
   const other = await send('lab', 'fail');
@@ -400,7 +400,7 @@ test('a restarted operator counts the task attempts that ended while it was down
   expect(await list('lab', 'taskworkers')).toEqual([]);
 });
 
-test('`kubectl arpeggio tasks summary` lists first the task that a release slowed down, and a paged list of task attempts misses none', async () => {
+test('`kubectl arpeggio tasks summary` lists first the task that a new release of the workers made slower', async () => {
   await operator.stop();
   const { metadata } = (await cluster.api.expect('GET', '/api/v1/namespaces/past')) as { metadata: { uid: string } };
   await seedAttempts({
@@ -420,7 +420,7 @@ test('`kubectl arpeggio tasks summary` lists first the task that a release slowe
   operator = await startOperator();
 });
 
-test('`kubectl arpeggio tasks summary` warns of missing data if recording began over two minutes after the oldest TaskQueue was created', async () => {
+test('`kubectl arpeggio tasks summary` warns of missing data if task recording began more than two minutes after a TaskQueue was created', async () => {
   await operator.stop();
   const space = await openTestNamespace(cluster.api, 'late', redis.connection(2));
   await space.create('TaskQueue', 'old', {});

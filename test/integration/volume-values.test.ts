@@ -74,25 +74,22 @@ describe.each([
   test.each([
     { maker: 'celery', reader: 'typescript', mebibytes: 4, result: [4 * MIB] },
     { maker: 'typescript', reader: 'celery', mebibytes: 6, result: [[3 * MIB], {}] },
-  ])(
-    'a $reader worker reads a large result that a $maker worker cached on the volume, and a deleted result is computed again',
-    async (row) => {
-      const make = { task: 'make_text', args: [row.mebibytes], queue: row.maker, cache: { ttl: '1h' } };
-      const spec = { chain: [make, { task: 'measure', queue: row.reader }] };
-      mkdirSync(join(volume, 'team'), { recursive: true });
-      const folders = (): string[] => readdirSync(join(volume, 'team')).filter((name) => name.startsWith('cache-'));
-      const run = async (): Promise<readonly string[]> => {
-        const before = folders();
-        expect(JSON.parse((await workflows.run(spec)).result)).toEqual(row.result);
-        return folders().filter((name) => !before.includes(name));
-      };
-      const [made = ''] = await run();
-      expect(made).not.toBe('');
-      expect(await run()).toEqual([]);
-      rmSync(join(volume, 'team', made), { recursive: true });
-      expect(await run()).toHaveLength(1);
-    },
-  );
+  ])('a $reader worker reads a large result that a $maker worker cached on a shared volume', async (row) => {
+    const make = { task: 'make_text', args: [row.mebibytes], queue: row.maker, cache: { ttl: '1h' } };
+    const spec = { chain: [make, { task: 'measure', queue: row.reader }] };
+    mkdirSync(join(volume, 'team'), { recursive: true });
+    const folders = (): string[] => readdirSync(join(volume, 'team')).filter((name) => name.startsWith('cache-'));
+    const run = async (): Promise<readonly string[]> => {
+      const before = folders();
+      expect(JSON.parse((await workflows.run(spec)).result)).toEqual(row.result);
+      return folders().filter((name) => !before.includes(name));
+    };
+    const [made = ''] = await run();
+    expect(made).not.toBe('');
+    expect(await run()).toEqual([]);
+    rmSync(join(volume, 'team', made), { recursive: true });
+    expect(await run()).toHaveLength(1);
+  });
 });
 
 describe.each([

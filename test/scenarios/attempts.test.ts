@@ -26,7 +26,7 @@ function queuesAsked(world: RunWorld): string[] {
 }
 
 describe("retries of a Workflow's task that fails, loses its worker or waits too long", () => {
-  test('have a separate limit for each of these causes, and move to the `escalateTo` queue only after a failure', async () => {
+  test('are limited separately for each of these causes, and switch to the fallback queue (`escalateTo`) only after a failure', async () => {
     const world = new RunWorld();
     const asked = queuesAsked(world);
     const retry = { maxRetries: 2, backoff: '1s', jitter: false, escalateTo: 'large' };
@@ -217,7 +217,7 @@ describe('size limits for task results', () => {
       return { world, driver: await world.begin(await world.engine({ payloadLimits }), spec) };
     }
 
-    test('those limits decide whether a result or an input list is passed on or fails its step', async () => {
+    test('a result or an input list above the configured limit fails its step with ResultTooLarge', async () => {
       const { world, driver } = await begunWith({ group: [{ chain: [two, { task: 'c' }] }, { task: 'd' }] });
       const [a, b, d] = [world.take(), world.take(), world.take()];
       for (const taken of [a, b]) await world.succeed(taken, atMost);

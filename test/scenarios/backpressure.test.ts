@@ -19,7 +19,7 @@ function runAt(place: number): string {
 }
 
 describe("the operator's limit on how many Workflow tasks wait in a queue", () => {
-  test('lets through as many tasks as workers will soon take, and one more for each task that ends', async () => {
+  test('queues only some tasks of a large run at first, and then one more for each task that ends', async () => {
     const engine = await world.engine();
     await world.begin(engine, wide);
     expect(world.waiting).toHaveLength(46);
@@ -68,7 +68,7 @@ describe("the operator's limit on how many Workflow tasks wait in a queue", () =
     expect(world.waiting).toHaveLength(46);
   });
 
-  test("no longer counts the unsent tasks of a run after the operator has cleaned up that run's deleted Workflow", async () => {
+  test("stops counting a run's held-back tasks once its Workflow has been deleted and cleaned up", async () => {
     await world.begin(await world.engine(), wide, large);
     const second = await world.engine();
     const [key] = await second.registered();
@@ -163,7 +163,7 @@ describe('a Workflow step whose countdown or retry backoff has passed', () => {
     },
   );
 
-  test('is queued ahead of tasks that clients sent directly, but with no more tasks than half of what the workers can run at once', async () => {
+  test("puts only a limited number of tasks (half of the workers' concurrency) ahead of tasks that clients sent directly", async () => {
     const first = await publishedFirst({ map: { ...delayed, range: 8 } }, 1);
     expect(first).toEqual([true, true, true, true, true, false, false, false]);
   });

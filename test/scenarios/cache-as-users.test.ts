@@ -75,7 +75,7 @@ test("a map's item shares its cache entry with a single call of the same task an
   expect(await ran({ map: { task: 'f', over: [4, 3, 1], chunk: 3, cache: day } })).toBe('');
 });
 
-test("the results of a batch task are not cached if they do not match the batch's items", async () => {
+test('the results of a batch task are not cached if their number differs from the number of items in the batch', async () => {
   let isBroken = true;
   const ran = withOneCache({ f: (items: readonly number[]) => (isBroken && items[0] === 2 ? [] : items) });
   const spec = { map: { task: 'f', range: 6, batch: 2, maxParallel: 1, maxFailures: '100%', cache: day } };

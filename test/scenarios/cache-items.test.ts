@@ -34,7 +34,7 @@ describe('a map that caches its results and processes its items in batches', () 
     return { world, engine };
   }
 
-  test('keeps the same batches after an operator restart, although the cache has changed', async () => {
+  test('keeps its division of items into batches after an operator restart, even if more items have been cached meanwhile', async () => {
     const { world, engine } = await withThreeItems();
     const spec = embed(over, { maxParallel: 2 });
     await world.start(engine, 'b', spec);
@@ -96,7 +96,7 @@ describe('a map that caches its results and processes its items in batches', () 
   });
 
   test.each([{ maxEntries: 6 }, { maxBytes: 4_000 }])(
-    'stores one cache entry for each batch if one for each item would exceed the cache limit %o and evict other entries',
+    'caches whole batches instead of single items if the items would exceed the cache limit %o',
     async (bound) => {
       const [world, bounds] = [new CacheWorld(), { ...defaultCacheLimits, ...bound }];
       const store = new MemoryCacheStore({ nowMs: () => world.clock.nowMs(), bounds });
@@ -112,7 +112,7 @@ describe('a map that caches its results and processes its items in batches', () 
     },
   );
 
-  test("sends no task until the Workflow's status has been written, so that a Redis data loss would be noticed", async () => {
+  test("sends no task until the operator has written the Workflow's status", async () => {
     const { world, engine } = await withThreeItems();
     const driver = await world.start(engine, 'b', embed([20, 1]), { suspended: true });
     driver.run.statusRev = driver.run.rev;
@@ -199,7 +199,7 @@ describe('the container image that computed a cached result', () => {
     ['one of two', ['app:1', 'app:2'], 1, '1 from the cache, 1 produced by another image (app:1 or app:2)'],
     ['an unknown one', [], 1, '1 from the cache, 1 produced by an unknown image'],
   ])(
-    'is named in the status if it differs from the current image, and `sameImage` then forces a recomputation (image: %s)',
+    "is named in the Workflow's status if it differs from the pool's current image (image: %s)",
     async (_, running, cachedByOtherImage, words) => {
       const { world, engine, images } = await withImages();
       images.running = running;
@@ -232,7 +232,7 @@ describe('the container image that computed a cached result', () => {
     expect(shown(driver, before).steps?.[0]).toMatchObject({ cachedByOtherImage: 1, otherImage: 'app:1' });
   });
 
-  test("is used, together with the result's age, to predict which steps will miss the cache", async () => {
+  test('must match the current image for a step with `sameImage` to be predicted as a cache hit', async () => {
     const { world, engine, images, ofEngine } = await withImages();
     await world.start(engine, 'a', { task: 'train', args: [1], cache });
     await world.workAll();

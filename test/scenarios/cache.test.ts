@@ -58,7 +58,7 @@ describe('a task whose result is found in the cache', () => {
     expect(await world.results.read([resultTaskId])).toEqual([expect.stringContaining('"result": "model"')]);
   });
 
-  test("uses that result only if it is younger than the step's `ttl`, and does not extend the life of the cache entry", async () => {
+  test("uses the cached result only if that result is younger than the step's `ttl`", async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);
     await world.workAll();
@@ -117,7 +117,7 @@ describe('identical calls of a cached task that are due at the same time', () =>
     expect(world.waiting).toEqual([]);
   });
 
-  test('run only once even if, after an operator restart, the waiting run is resumed before the run that is computing the result', async () => {
+  test('run only once, even if a restarted operator resumes their runs in a different order', async () => {
     const { world, engine } = await opened();
     const spec = { chain: [{ task: 'load' }, train] };
     await world.start(engine, 'a', spec);

@@ -223,7 +223,7 @@ describe('delays, retries and time limits in a Workflow', () => {
     expect(driver.run.view.evaluation.states[0]).toBe('Failed');
   });
 
-  test('a deadline ends the run, and the `finally` tasks get that outcome', async () => {
+  test('a run whose deadline passes fails, and its `finally` task receives the reason DeadlineExceeded', async () => {
     const world = new RunWorld();
     world.settings = { ...world.settings, deadlineMs: 60_000 };
     const spec = { chain: [{ task: 'add' }, { task: 'add' }], finally: [{ task: 'clean' }] };

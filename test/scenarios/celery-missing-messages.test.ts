@@ -139,7 +139,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.take().id).not.toBe(lost.id);
   });
 
-  test('is resent three times and then fails with WorkerLost, if workers keep restarting and it is unknown which one took the task', async () => {
+  test('is resent three times and then fails with WorkerLost, if workers keep restarting', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun();
     for (let attempt = 0; attempt <= 3; attempt += 1) {
@@ -151,7 +151,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(failureOf(driver).type).toBe('WorkerLost');
   });
 
-  test('is resent once and then fails with NoResult, if no worker has died and it is unknown which one took the task', async () => {
+  test('is resent once and then fails with NoResult, if no worker has died', async () => {
     const world = new CeleryWorld();
     world.census = ageing(world);
     const driver = await world.begun();
@@ -197,7 +197,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.take().id).not.toBe(taken.id);
   });
 
-  test('is resent if it is an errback, which Celery workers receive inside a `celery.chord_unlock` message', async () => {
+  test('is also resent if the task is an errback', async () => {
     const world = new CeleryWorld();
     const driver = await world.begun({ task: 'boom', linkError: [{ task: 'told' }] });
     await world.fail(world.take());
@@ -251,7 +251,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.waiting).toHaveLength(1);
   });
 
-  test("is not resent for up to ten minutes if a restarted operator may have missed a worker's shutdown", async () => {
+  test('is resent only after ten minutes if its worker disappeared while the operator was restarting', async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -281,7 +281,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.waiting).toEqual([]);
   });
 
-  test("is resent within a minute of its worker's death if the operator had seen it running since the operator's last restart", async () => {
+  test('is resent within a minute if its worker dies after a restarted operator has seen the task running', async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });
@@ -295,7 +295,7 @@ describe("a Workflow's Celery task whose message is neither queued nor held unac
     expect(world.waiting).toHaveLength(1);
   });
 
-  test("is resent within a minute of disappearing if the operator had seen it in its queue since the operator's last restart", async () => {
+  test('is resent within a minute if its message disappears after a restarted operator has seen it in the queue', async () => {
     const world = new CeleryWorld();
     const before = await world.listening();
     await world.begin(before, { task: 'add' });

@@ -206,7 +206,7 @@ describe('every task id that a Celery client chose gets a final state in the res
     ],
     ['whose value the next one has got', { chain: [task('a'), task('b')] }, [1, 2]],
     ['that failed', { group: [boom('a'), task('b')] }, [failed, 1]],
-  ])('even if Redis loses its data after the task has ended, for a task %s', async (_, spec, ends) => {
+  ])('even if Redis loses its data after the task has ended (case: a task %s)', async (_, spec, ends) => {
     const { site, driver } = await begun(spec);
     const first = site.take();
     await (first.task === 'boom' ? site.fail(first) : site.succeed(first, 1));
@@ -223,7 +223,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
   const revoked = 'REVOKED TaskRevokedError';
 
   test.each(['a', 'b'])(
-    'ends task %s of a queued chain of the tasks a and b as REVOKED, along with any task after it',
+    'ends the revoked task and all later tasks of its chain as REVOKED (revoked task: %s)',
     async (id) => {
       const { site, driver } = await begun({ chain: [task('a'), task('b')] });
       await site.clientRevokes(id);
@@ -244,7 +244,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
     },
   );
 
-  test("does not prevent the task's retry if the revoke came from the operator rather than from a client", async () => {
+  test("does not prevent the task's retry if the operator itself sent the revoke", async () => {
     const { site, driver } = await begun({ chain: [task('a', again), task('b')] });
     const first = site.take();
     const [encodedId] = headersOf(first)['arpeggio_step_id'] as [string];
@@ -255,7 +255,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
     expect([await site.ends('a', 'b'), driver.isConcluded]).toEqual([[1, 2], true]);
   });
 
-  test('does not stop a new canvas with the same id if the revoke came from the operator rather than from a client', async () => {
+  test('does not stop a later canvas that reuses the id if the operator itself sent the revoke', async () => {
     const { site, engine, plan, driver } = await begun(task('a'));
     const [encodedId] = headersOf(site.take())['arpeggio_step_id'] as [string];
     site.heard.add(['a', encodedId], { atMs: site.clock.nowMs(), terminates: true });
@@ -269,7 +269,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
     { hours: 2, end: revoked },
     { hours: 4, end: 1 },
   ])(
-    'is remembered for a limited time: a task sent with that id $hours hours later ends with $end',
+    'stops applying to newly sent tasks after a few hours (sent after $hours hours, outcome: $end)',
     async ({ hours, end }) => {
       const site = new Site();
       await site.clientRevokes('a');
@@ -281,7 +281,7 @@ describe('revoking a task by the id that its Celery client chose', () => {
     },
   );
 
-  test('does not apply when the Workflow is retried later', async () => {
+  test('does not keep the task from running when its Workflow is retried later', async () => {
     const { site, driver } = await begun({ chain: [task('a'), task('b')] });
     await site.clientRevokes('a');
     driver.configure({ ...site.settings, retryFailed: 1 });
@@ -311,7 +311,7 @@ describe('when a worker answers a revoke broadcast by storing REVOKED for a task
   }
 
   test.each(['before', 'after'])(
-    'the operator removes the task from its queue if the broadcast reaches the operator %s REVOKED is stored',
+    'the operator removes the task from its queue when it receives the broadcast %s the worker has stored REVOKED',
     async (when) => {
       const { site, driver } = await begun({ chain: [task('a'), task('b')] });
       if (when === 'before') site.heard.add(['a'], { atMs: site.clock.nowMs(), terminates: false });

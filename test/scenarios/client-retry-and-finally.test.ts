@@ -45,7 +45,7 @@ describe('a canvas that the TypeScript client builds with `retry` and `finally`'
     expect(canvas.toYaml(options)).toMatch(/retry:[^]*finally:/);
   });
 
-  test('is refused if it is converted to a Workflow whose `finally` tasks somebody then edits', async () => {
+  test('is refused if somebody edits the `finally` tasks in the Workflow that was generated from it', async () => {
     const workflow = canvas.toWorkflow(options);
     const edited = { ...workflow, spec: { ...workflow.spec, finally: [{ task: 'flaky' }] } };
     await expect(runWorkflow(edited, { tasks: tasksFailing(0) })).rejects.toThrow(

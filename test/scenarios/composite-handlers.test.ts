@@ -13,7 +13,7 @@ async function configure(world: RunWorld, driver: RunDriver, settings: Partial<R
 }
 
 describe('a chain used as a callback or errback', () => {
-  test("passes each step's result to the next, ends before the `finally` tasks, and does not add to the task total in the status", async () => {
+  test("passes each step's result to the next step, and ends before the `finally` tasks start", async () => {
     const link = [{ chain: [1, 2].map((n) => ({ task: 'add', args: [n] })) }];
     const { calls, stored, status } = await ran({ task: 'add', args: [5], link, finally: [alone('last')] });
     expect(calls).toEqual([

@@ -74,7 +74,7 @@ test('a deleted run counts against its limit on concurrent runs while a task tha
   expect(await usage(engine)).toEqual(free);
 });
 
-test('a deleted run whose task does not stop revokes the task again, and counts against its limit on concurrent runs for 30 seconds', async () => {
+test('a deleted run whose task does not stop frees its slot in the limit on concurrent runs after 30 seconds', async () => {
   const { world, engine, driver } = await holding();
   const { id } = world.take();
   await engine.withdraw(driver);
@@ -104,7 +104,7 @@ describe.each(['cancelled', 'deleted'])('a %s run', (how) => {
     { stored: 'by a worker that does not hold it', why: 'revoked', worker: undefined, isBegunLate: true },
     { stored: 'by its own worker, with result_extended', why: 'terminated', worker: 'celery@pod', isBegunLate: false },
   ])(
-    "does not move on until the worker reports that the run's task has stopped, even if REVOKED was already stored $stored",
+    'waits for the worker to report that its task has stopped, even if REVOKED was already stored $stored',
     async ({ why, worker, isBegunLate }) => {
       const { world, engine, driver } = await holding();
       const task = world.take();

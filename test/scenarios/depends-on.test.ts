@@ -25,7 +25,7 @@ test('a group member with `dependsOn` is sent as soon as its dependencies have e
   ]);
 });
 
-test('a group member gets the input of its only `dependsOn` dependency if that dependency is skipped, but null for one skipped among several', async () => {
+test('a skipped `dependsOn` dependency passes on its own input if it is the only dependency, and null if it is one of several', async () => {
   const { calls, stored } = await ran(
     afterSeven({ ...step('a', 1), when: 'false' }, step('b', 2), step('one', 0, 'a'), step('both', 0, 'a', 'b')),
   );

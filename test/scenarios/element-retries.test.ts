@@ -20,7 +20,7 @@ describe('`retry` on a group, chord or map that exceeded its `maxFailures`', () 
     ['a group', { for: ['TooManyFailures'] }, 3, group],
     ['a group', { when: 'error.type != "TooManyFailures"' }, 1, group],
   ])(
-    "retries only if the policy's conditions match the member's error or TooManyFailures: %s with the policy %j gets %i attempts",
+    'runs the step again only if the retry policy matches the error: %s with the policy %j gets %i attempts',
     async (_, policy, attempts, element) => {
       const run = await runWorkflow({ ...element, retry: { maxRetries: 2, ...policy } }, { tasks });
       expect(run.calls.filter(({ task }) => task === 'upload')).toHaveLength(attempts);

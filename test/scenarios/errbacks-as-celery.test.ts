@@ -65,7 +65,7 @@ test.each([
   { asCelery: true, state: 'Queued' },
   { asCelery: false, state: 'Failed' },
 ])(
-  "a callback times out after an hour, except in a run that mimics Celery's behaviour (state: $state, asCelery: $asCelery)",
+  'a callback times out after an hour unless its run is in Celery compatibility mode (expected state: $state, compatibility mode: $asCelery)',
   async ({ asCelery, state }) => {
     const { world, driver } = await begun({ task: 'a', link: [{ task: 'slow' }] }, asCelery);
     await world.succeed(world.take(), 1);

@@ -41,7 +41,7 @@ async function retriesDue(): Promise<{ readonly engine: RunEngine; readonly driv
 }
 
 describe('items of a map that are retried on another queue (`escalateTo`)', () => {
-  test('stop counting against the backlog limit of their original queue, so that further items are sent there', async () => {
+  test('free their place in the original queue, so that the operator sends further items there', async () => {
     world.slots = 10;
     await world.begin(await world.engine(), wide);
     for (let at = 0; at < 5; at += 1) await world.fail(world.take());

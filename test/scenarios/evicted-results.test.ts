@@ -41,7 +41,7 @@ const stateOf = ({ run }: RunDriver): string => run.view.evaluation.states[0] ??
 describe('a run whose results are too large for the operator to keep in memory', () => {
   const large = 'x'.repeat(100 * kib);
 
-  test('fails if a list of its results is too large to send, without loading any of them', async () => {
+  test('fails with ResultTooLarge without loading the results from Redis if together they are too large for the next task', async () => {
     // With the condition nobody knows that the list is needed, so the map does not stop early.
     const spec = { chain: [{ map: { task: 'big', range: 200 } }, { task: 'count', when: 'true' }] };
     const { world, memory, fetched, driver } = await begun(spec, 1024 * kib);
@@ -100,7 +100,7 @@ describe('a run whose results are too large for the operator to keep in memory',
     expect(driver.losses).toMatchObject({ runAgain: 1 });
   });
 
-  test('loads only a few results at a time when it counts their items for the next map', async () => {
+  test("loads only a few results at a time when one map's results become the items of the next map", async () => {
     const spec = { chain: [{ map: { task: 'lists', range: 80, chunk: 2 } }, { map: { task: 'each' } }] };
     const { world, memory, fetched } = await begun(spec, 1024 * kib);
     let most = 0;
@@ -126,12 +126,12 @@ describe('a run whose results are too large for the operator to keep in memory',
   });
 });
 
-describe("under the operator's memory limit, a large message or result of a run", () => {
+describe('when the operator has reached its memory limit', () => {
   const spec = { chain: [{ group: Array.from({ length: 3 }, () => ({ task: 'big' })) }, { task: 'count' }] };
   const other = uid.replace('aaaaaaaa', 'bbbbbbbb');
   const most = 'x'.repeat(900 * kib);
 
-  test('waits while other runs of the namespace use up that limit, and is sent when they are done', async () => {
+  test("a run's large message is sent only after other runs in the namespace have released memory", async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ work: { namespace: 1, all: 1 } });
     const engine = await world.engine({ memory });
@@ -153,7 +153,7 @@ describe("under the operator's memory limit, a large message or result of a run"
     expect([stateOf(first), stateOf(second)]).toEqual(['Active', 'Active']);
   });
 
-  test('is still stored as the final result when several runs end at once, and its memory is released afterwards', async () => {
+  test('several runs that end at once with large results all complete, and their memory is released', async () => {
     const world = new RunWorld();
     const memory = new RunsMemory({ work: { namespace: 1, all: 1 } });
     const engine = await world.engine({ memory });

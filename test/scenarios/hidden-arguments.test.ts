@@ -52,7 +52,7 @@ describe.each<[string, object]>([
     sig('celery.chunks', [], { kwargs: { task: sig('a'), it: [[secret]], n: 1 }, options: { kwargsrepr: '' } }),
   ],
 ])('an argument that a Celery client hides with `argsrepr` or `kwargsrepr`, in a call with %s,', (_, canvas) => {
-  test('does not appear in the Workflow object, which still has the same steps and no warning', () => {
+  test('does not appear in the Workflow object, although all steps of the canvas do', () => {
     const { workflow, offloadedCanvas, warnings: notes } = read(canvas);
     expect(visibleIn(workflow)).not.toContain(secret);
     expect(notes).toEqual([]);
@@ -123,6 +123,6 @@ test('a call with hidden arguments stores no cache key from which the arguments 
   expect(notes).toEqual([expect.stringMatching(/^canvas.tasks\[0] runs without caching.*remove kwargsrepr/)]);
 });
 
-test('somebody who can read a Workflow cannot use its reference to the hidden arguments to confirm a guessed password', () => {
+test('two identical calls with hidden arguments produce different Workflow specs, so a reader cannot confirm a guessed password', () => {
   expect(read(logIn()).workflow.spec).not.toEqual(read(logIn()).workflow.spec);
 });

@@ -5,7 +5,7 @@ import { slotStateAt } from '#core/workflow/state/slots.ts';
 import { RunWorld } from './run-world.ts';
 
 test.each(['receives', 'misses'])(
-  'a step does not hit its `timeLimit` while it waits after a stopping worker requeued it (the operator %s the requeue report)',
+  "a task that a stopping worker requeued does not hit its `timeLimit` while queued (the operator %s the worker's report)",
   async (how) => {
     const world = new RunWorld();
     const spec = { task: 'add', timeLimit: '30s' };

@@ -24,7 +24,7 @@ test('with an object store for large values, a result above the size limits for 
   expect(run.result).toBe(3 * 1024 ** 2);
 });
 
-test("a result of 2 MiB reaches the next task even if it is below the queue's threshold for storing values outside Redis", async () => {
+test("a 2 MiB result, which is too large for Redis, reaches the next task even if the queue's object store threshold is higher", async () => {
   const spec = { chain: [{ task: 'make' }, { task: 'long' }] };
   const wide = queue.replace('1Ki', '64Mi') + JSON.stringify(spec);
   const run = await runWorkflow(wide, { tasks: { make: () => megabytes(2), long } });

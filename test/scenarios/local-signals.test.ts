@@ -25,7 +25,7 @@ describe("a user's test that runs a Workflow with `arpeggio/testing`", () => {
     await expect(runWorkflow(spec, { tasks, signals: { 'sign-of': true } })).rejects.toThrow('sign-off');
   });
 
-  test('addresses a `wait` step inside a template by the name of the step that uses the template', async () => {
+  test("can signal a `wait` step inside a template by prefixing the signal's name with the name of the calling step", async () => {
     const manifest = (kind: string, spec: object) =>
       JSON.stringify({ apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name: kind.toLowerCase() }, spec });
     const chain = [{ name: 'eu', template: { name: 'workflowtemplate' } }];

@@ -166,7 +166,7 @@ describe('with an object store, a list of results that is too long for a message
 });
 
 describe('with an object store for large results', () => {
-  test('the operator does not keep results in memory once their list is going to be too long for a message', async () => {
+  test("the operator drops a map's results from memory as soon as their list is expected to be too long for a message", async () => {
     const [world, shed] = [new RunWorld(), vi.fn<() => void>()];
     const memory = new RunsMemory({}, shed);
     const payloadLimits = { ...defaultPayloadLimits, byReference: 'ForTasks' } as const;
@@ -182,7 +182,7 @@ describe('with an object store for large results', () => {
     expect([world.objects.size, world.take().args]).toEqual([0, [[parts(4), ...parts(5)]]]);
   });
 
-  test('a batch task fails if the list that it has put in the store has too few results', async () => {
+  test('a batch task fails with BatchMismatch if it returns fewer results than it received items', async () => {
     const { message } = await ran({ chain: [batches(15, { task: 'short', batch: 15 }), reduce] });
     expect(message).toMatch(/BatchMismatch: the task received 15 items and returned a list of 14/);
   });

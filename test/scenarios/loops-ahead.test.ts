@@ -28,7 +28,7 @@ test.each([
   },
   { why: 'no task with a condition', body: { chain: [{ ...train, when: 'true' }] }, work: [] },
 ])(
-  "between the iterations of a `repeat` loop, the forecast used to start pods early lists the next iteration's first tasks: $why",
+  "between iterations of a `repeat` loop, the autoscaler's forecast contains the tasks that will start the next iteration (expected: $why)",
   async ({ body, work }) => {
     const run = await ComposedRun.begin(paused(body));
     expect(expected(run)).toEqual([]);
@@ -37,7 +37,7 @@ test.each([
   },
 );
 
-test("the forecast used to start pods early lists a `repeat` loop's next iteration during each delay, and nothing after the last iteration", async () => {
+test("the autoscaler's forecast contains the next iteration of a `repeat` loop during each delay, and nothing after the last iteration", async () => {
   const run = await ComposedRun.begin(paused(train));
   const found = [];
   for (let pass = 0; pass < 3; pass += 1) {
@@ -48,7 +48,7 @@ test("the forecast used to start pods early lists a `repeat` loop's next iterati
   expect(found).toEqual([['1 train at 600'], ['1 train at 1200'], []]);
 });
 
-test("the forecast used to start pods early lists a failed step's next attempt after its backoff, unless the run is cancelled", async () => {
+test("the autoscaler's forecast contains the next attempt of a failed step, unless the run is cancelled", async () => {
   const run = await ComposedRun.begin({
     chain: [train, check],
     retry: { backoff: '5m', maxBackoff: '1h', jitter: false },
@@ -60,7 +60,7 @@ test("the forecast used to start pods early lists a failed step's next attempt a
   expect(expected(run)).toEqual([]);
 });
 
-test('the forecast used to start pods early expects the step after a loop to begin when the loop ended in earlier runs', async () => {
+test("the autoscaler's forecast uses a loop's duration in earlier runs to predict when the step after the loop will start", async () => {
   const run = await ComposedRun.begin({ chain: [{ repeat: { body: train, maxTimes: 3 } }, check] });
   await run.succeed(1);
   expect(expected(run, [{ 1: { took: 90 } }])).toEqual(['1 check at 90']);

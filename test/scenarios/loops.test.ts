@@ -127,7 +127,7 @@ describe('a `repeat` loop', () => {
     expect(ids.size).toBe(506);
   });
 
-  test("has the tasks of its latest iteration listed by the operator's API, unless a selector asks for other iterations", async () => {
+  test("shows only the tasks of its latest iteration in the operator's API, unless a selector asks for other iterations", async () => {
     const run = await ComposedRun.begin({ repeat: { body: { map: { ...plusOne, range: 2 } }, maxTimes: 5 } });
     for (const result of [1, 2, 3, 4]) await run.succeed(result);
     const { identity, view } = run.driver.run;

@@ -215,7 +215,7 @@ describe("task results that Redis loses while the rest of the run's state surviv
   });
 });
 
-test('a run whose last write to Redis failed is returned as unfinished when the operator closes that connection, so that it can be resumed', async () => {
+test('when the operator closes a Redis connection, a run whose last write failed is reported as unfinished, so that it can be resumed', async () => {
   const { world, engine } = await begun({ task: 'a' });
   world.store.advance = () => Promise.reject(new Error('away'));
   await world.succeed(world.take(), 1);

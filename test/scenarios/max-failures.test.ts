@@ -106,7 +106,7 @@ describe('when the failures in a group, chord or map exceed `maxFailures`', () =
     expect(names.filter((name) => name === 'boom')).toHaveLength(4);
   });
 
-  test("only that step is aborted: the rest of the run continues, with null as the step's result if the step is allowed to fail", async () => {
+  test("only that step is aborted, and with `onFailure: Continue` the run continues with null as the step's result", async () => {
     const doomed = { map: { task: 'boom', range: 3, maxFailures: 0 }, onFailure: 'Continue' };
     const { stored, names } = await ran({ group: [doomed, one] });
     expect([stored?.result, names]).toEqual([
@@ -148,7 +148,7 @@ describe('when the failures in a group, chord or map exceed `maxFailures`', () =
     expect((await seen(world, driver)).stored?.result).toEqual(['kept', null, 2, 3]);
   });
 
-  test('`retryFailed` does not rerun a failed member if a member that depends on it has already succeeded with null as its input', async () => {
+  test('`retryFailed` does not rerun a failed member whose dependent member has already succeeded', async () => {
     const child = { chain: [{ task: 'child' }], dependsOn: ['parent'], linkError: [{ task: 'told' }] };
     const late = [
       { task: 'late', name: 'late' },
@@ -228,7 +228,7 @@ describe('a map with `batch`', () => {
     expect((await seen(world, driver)).message).toContain(`for items 0 to 1 failed with BatchMismatch: ${words};`);
   });
 
-  test('has a result size limit for each batch that is the limit for one item times the number of items', async () => {
+  test('fails a batch whose result exceeds the size limit for one item multiplied by the number of items', async () => {
     const { world, driver } = await begun({ map: { task: 'a', range: 4, batch: 2 } });
     const text = (kib: number): string => 'x'.repeat(kib * 1024);
     await world.succeed(world.take(), [text(900), text(900)]);

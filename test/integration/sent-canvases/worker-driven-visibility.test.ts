@@ -76,7 +76,7 @@ async function sendSmall(canvas: object): Promise<string> {
 }
 
 describe.concurrent('a canvas whose workers send each next step themselves', () => {
-  test('shows its tasks, progress and history like a canvas that the operator drives, without the arguments that its client hides', async ({
+  test('is shown with the same tasks, progress and history as a canvas whose steps the operator sends', async ({
     expect,
   }) => {
     const secret = { task: 'gate', args: ['sesame', 'shown'], options: { argsrepr: '(***)' } };
@@ -177,7 +177,7 @@ describe.concurrent('a canvas whose workers send each next step themselves', () 
     expect((await arpeggio('why', id)).stdout).toContain(`is held by the worker in pod ${name}`);
   });
 
-  test('reports which sidecar container has stopped when that leaves the terminating pod of its task without a connection to Redis', async ({
+  test("names the stopped sidecar container in its status when that container has cut the task's terminating pod off from Redis", async ({
     expect,
   }) => {
     const { api } = lab.cluster;
@@ -211,7 +211,7 @@ describe.concurrent('a canvas whose workers send each next step themselves', () 
         .toMatch(/pod draining .*cut off from Redis .*container mesh .*native sidecar/);
   });
 
-  test('is named after its task, and can be found by that name after a thousand newer canvases', async ({ expect }) => {
+  test('can still be looked up by name after a thousand newer canvases have been sent', async ({ expect }) => {
     const id = await sendSmall(chain(call('gate', 'open'), call('gate', 'open', { queue: 'crowded' })));
     await expect.poll(() => site.brokerKeys.llen('crowded')).toBe(1);
     // A list shows any 500 results, and the runs that follow store their progress.

@@ -167,7 +167,7 @@ describe.each([
     },
   );
 
-  test('the exchange bindings of a worker pool at zero pods are declared without starting a pod, if an earlier pod has reported them', () => {
+  test('a worker pool scaled to zero gets its known exchange bindings declared without starting a pod', () => {
     expect(whenBound.get('asleep')).toBe(0);
   });
 });

@@ -23,7 +23,7 @@ const source = `import { readFileSync, writeFileSync } from 'node:fs';
   export const score = () => writeFileSync(file, '');`;
 
 test.each(['redis', ...inFullRun('rabbitmq')])(
-  'a TypeScript worker on %s reports slow and failed loads of its task modules, and requeues a task if they no longer load',
+  'a TypeScript worker on %s reports to the operator when its task modules load slowly or fail to load',
   async (name) => {
     const folder = mkdtempSync(join(tmpdir(), 'tasks-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -24,7 +24,7 @@ const support: CallSupport = {
   onKill: () => undefined,
 };
 
-test("if a new worker thread cannot load the task modules, the task is reported as lost, and the log omits the modules' error text", async () => {
+test('a task is reported as lost if its new worker thread cannot load the task modules', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'tasks-'));
   try {
     const tasksPath = join(folder, 'tasks.mjs');

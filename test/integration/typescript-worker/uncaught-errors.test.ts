@@ -33,7 +33,7 @@ test.each([
   // There is one thread: the error comes while the next task runs in it.
   { where: 'in a thread', careless: 'forgets', neighbour: 'waits' },
 ])(
-  'an uncaught error from code that a finished task left running $where is logged for that task, and the next task continues',
+  "an uncaught error from a finished task's background code $where is logged under that task, and does not fail the next task",
   async ({ careless, neighbour }) => {
     const worker = await harness.addWorker({ concurrency: 1 });
     const [bad, end] = [newGate(), newGate()];

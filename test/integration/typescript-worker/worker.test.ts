@@ -218,7 +218,7 @@ describe('a TypeScript worker', () => {
     await until(isNothingHeld, 'the acknowledgement');
   });
 
-  test('that is killed and never restarts has its task requeued as soon as the broker is told that its pod no longer exists', async () => {
+  test('that is killed for good has its task requeued as soon as its pod is reported as deleted', async () => {
     const first = await work({ podUid: 'retired', concurrency: 1 });
     const gate = newGate();
     const id = await send('waits', [gate.path]);
@@ -271,7 +271,7 @@ describe('a TypeScript worker', () => {
     expect(await metaOf(id, /SUCCESS/)).toMatchObject({ result: 2 });
   });
 
-  test('fails a task after a single crash instead of dead-lettering it, if the task is to be retried on another queue (`retry.escalateTo`)', async () => {
+  test('fails a task that has reached its own limit on worker crashes with PoisonMessage, instead of dead-lettering it', async () => {
     await work();
     const headers = Object.entries({ deliveries: '[0, 1]', deaths: '[0, 1]', most_deaths: '1' });
     const own = headers.map(([name, value]) => [`arpeggio_${name}`, value as JsonText] as const);

@@ -81,7 +81,7 @@ const listed = [...findRollbacks()[0]!.erased].flatMap(([kind, fields = []]) =>
 const fieldsIn = (objects: readonly { kind: string; spec: object }[]) =>
   objects.flatMap(({ kind, spec }) => pathsIn(spec).map((path) => `${kind} ${path}`));
 
-test('the manual has rollback steps for the last release, and the rollback test covers every field that the manual says a rollback erases', () => {
+test('the rollback test covers every field that the manual says a rollback to the last release erases', () => {
   expect(page).toContain(`**To ${version}`);
   expect(listed.filter((field) => !fieldsIn(manifests).includes(field))).toEqual([]);
 });

@@ -111,7 +111,7 @@ describe.each(testedReleases())('an installation of the Helm chart of Arpeggio $
     expect(await redisPassword()).toBe(password);
   });
 
-  test('has objects whose manifests still apply unchanged after an upgrade, and can be deleted and created again', async () => {
+  test('accepts the same manifests after an upgrade, and `kubectl apply` reports every object as unchanged', async () => {
     const applied = await kubectl(['apply', '-f', '-'], manifests);
     const lines = applied.trim().split('\n');
     expect(lines).toHaveLength(objects);

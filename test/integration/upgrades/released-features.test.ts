@@ -132,7 +132,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
 
   describe('large arguments and results stored outside Redis', () => {
     test.each(['bucket', 'volume'] as const)(
-      'still reach their tasks from the %s, and are deleted with their Workflow',
+      'are still read from the %s by the tasks that need them, and are deleted with their Workflow',
       async (place) => {
         expect(await resultOf(place)).toEqual([[[1_100], 1_200]]);
         const stored = async (): Promise<readonly string[]> => Object.keys((await readValues(lab))[place]);
@@ -173,7 +173,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
       (await begun(name)).filter((each) => each.startsWith(word)).length;
     const open = (word: string): Promise<unknown> => inRedis(name, 'SET', `open:${word}`, '1');
 
-    test("keeps the older release's worker startup script, so that its pod template does not change", async () => {
+    test('keeps its pod template, including the startup script of the older release', async () => {
       const { template, pod } = pools.get(name)!;
       expect(pod.spec.containers[0].command).toEqual(['python', '-c', ...loaded.launcher]);
       // The second pod shows that the operator has applied the Deployment.
@@ -182,7 +182,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
       expect(await templateOf(name)).toEqual(template);
     });
 
-    test('gets the unacknowledged task of a worker that died before the upgrade', async () => {
+    test('runs a task that another worker left unacknowledged when it died before the upgrade', async () => {
       // It may wait for the running task, because the task of a dead worker runs alone.
       await open('busy');
       await expect.poll(() => timesBegun('held'), patiently).toBe(2);
@@ -207,7 +207,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
       expect(await resultOf(`${name}-new`)).toEqual([3, 7, 0]);
     });
 
-    test('obeys a queue limit that the new operator sets', async () => {
+    test('runs no more tasks of a queue at once than a `maxInFlight` that is set after the upgrade allows', async () => {
       await lab.change('TaskQueue', `${name}-limited`, { maxInFlight: 2 });
       await lab.client(name, `for i in range(3): app.send_task('wait', [f'limited-{i}'], queue='${name}-limited')`);
       await expect.poll(() => timesBegun('limited'), patiently).toBeGreaterThan(1);

@@ -119,7 +119,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     expect(lasting(kind, shownAtFirst[kind])).toMatchObject(lasting(kind, loaded.shown[kind]));
   });
 
-  test('the new operator registers beside the old operators in their shared Lease, and takes over their namespaces only when they stop responding', async () => {
+  test('the new operator takes over the namespaces of the old operators only after they stop responding', async () => {
     const sharesIn = ({ metadata }: LeaseObject): string => metadata.annotations?.['arpeggio.dev/shares'] ?? '';
     const recorded = loaded.objectOf('Lease', operatorName);
     expect(sharesIn(firstLease).replace(/^test-operator_\w+:\n/m, '')).toBe(sharesIn(recorded));
@@ -154,7 +154,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
   });
 
   // A new leader takes no such task for lost in its first ten minutes, so this reads what it would go by.
-  test('Redis still records which queue holds a task that was sent with `self.replace()`, so that its loss can be detected', async () => {
+  test('the current code can read which queue holds a task that was sent with `self.replace()` before the upgrade', async () => {
     const id = (await lab.space.workflowStatus('vanishing')).steps?.[0]?.taskId ?? '';
     const [field = '', place = ''] = (await callRedis(lab.redis.url, 'HGETALL', openPartsKey + id)) as string[];
     expect(decodeOpenParts(new Map([[field, place]]))).toEqual([{ id, queue: 'nobody', isEndKnown: true }]);
@@ -178,7 +178,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
   });
 
   describe('a CanvasRun (a run stored only in Redis, without a Workflow object)', () => {
-    test('continues without a Workflow', async () => {
+    test('runs to its end, and no Workflow object is created for it', async () => {
       await expect.poll(runOf('live'), patiently).toMatchObject({ status: { state: 'Succeeded', result: 'live' } });
       await expect.poll(resultOf(runIds.live), patiently).toMatchObject({ status: 'SUCCESS', result: 'live' });
       expect(await lab.isThere(`canvas-${runIds.live}`)).toBe(false);
@@ -188,7 +188,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
       await expect.poll(runOf('asked'), patiently).toMatchObject({ status: { state: 'Cancelled' } });
     });
 
-    test("that had failed, and for which a Workflow object was then created, can be retried with that Workflow's `retryFailed`", async () => {
+    test('that failed and was given a Workflow object before the upgrade can be retried with `retryFailed`', async () => {
       await lab.patch(`canvas-${runIds.mended}`, { retryFailed: 1 });
       const { runUid } = loaded.objectOf('Workflow', `canvas-${runIds.mended}`).status!;
       expect(await lab.untilState(`canvas-${runIds.mended}`, 'Succeeded')).toMatchObject({
@@ -199,7 +199,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     });
   });
 
-  test('tasks keep the ids that their client gave', async () => {
+  test('a canvas sent before the upgrade stores its results under the task ids that its client chose', async () => {
     await expect.poll(resultOf('given-2'), patiently).toMatchObject({ status: 'SUCCESS', result: ['given'] });
     expect(await resultOf('given-0')()).toMatchObject({ status: 'SUCCESS', result: 3 });
     expect(await resultOf('given-1')()).toMatchObject({ status: 'SUCCESS', result: 'given' });
@@ -274,7 +274,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
         .map(({ state }) => String(state))
         .toSorted();
 
-    test('are listed as Lost if their pod was deleted while they ran, and an attempt that had just finished is listed once', async () => {
+    test('that were running in a pod that has since been deleted are listed as Lost', async () => {
       const { taskId } = loaded.shown['taskattempts']!.find(({ state }) => state === 'Running')!;
       await expect.poll(statesOf(String(taskId)), patiently).toEqual(['Lost', 'Succeeded']);
       expect(await statesOf('unfolded')()).toEqual(['Succeeded']);
@@ -307,14 +307,17 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
   test.each([
     { pool: 'python', field: 'podStart' },
     { pool: 'ahead', field: 'ahead' },
-  ] as const)('the operator keeps the field $field in the status of a WorkerPool', async ({ pool, field }) => {
-    const { metadata, status } = loaded.objectOf('WorkerPool', pool);
-    expect(status).toHaveProperty(field);
-    await lab.change('WorkerPool', pool, { preference: 1 });
-    const now = async () => ((await lab.cluster.api.expect('GET', pathOf('WorkerPool', pool))) as WorkerPool).status;
-    await expect.poll(now, patiently).toMatchObject({ observedGeneration: metadata.generation + 1 });
-    expect((await now())?.[field]).toEqual(status?.[field]);
-  });
+  ] as const)(
+    "the new operator preserves the value that the old operator wrote to a WorkerPool's status field $field",
+    async ({ pool, field }) => {
+      const { metadata, status } = loaded.objectOf('WorkerPool', pool);
+      expect(status).toHaveProperty(field);
+      await lab.change('WorkerPool', pool, { preference: 1 });
+      const now = async () => ((await lab.cluster.api.expect('GET', pathOf('WorkerPool', pool))) as WorkerPool).status;
+      await expect.poll(now, patiently).toMatchObject({ observedGeneration: metadata.generation + 1 });
+      expect((await now())?.[field]).toEqual(status?.[field]);
+    },
+  );
 
   describe('in a client program that still uses', () => {
     test('the older `arpeggio_celery` package, canvases run on Redis and RabbitMQ, and tasks from before the upgrade can be revoked', async () => {

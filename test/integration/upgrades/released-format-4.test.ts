@@ -193,12 +193,12 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
   });
 
   describe('the cached results for the individual items of a map', () => {
-    test('are combined with a newly computed item in a run that began before the upgrade', async () => {
+    test('are still used by a run that began before the upgrade', async () => {
       expect(await resultOfWorkflow('items-live')).toEqual([3, 3]);
       expect((await lab.space.workflowStatus('items-live')).steps?.[0]).toMatchObject({ cachedItems: 2 });
     });
 
-    test('are used by a new run with another batch size, but only for the same image', async () => {
+    test('are used by a new run, even if that run has a different batch size', async () => {
       const over = [2, 5, 3, 1];
       const map = { task: 'make_vectors', over, args: [1], batch: 3, cache: { ...cache, sameImage: true } };
       const status = await lab.space.run('small-again', {
@@ -217,7 +217,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
     });
   });
 
-  test('stored task logs remain when a current worker stores another log', async () => {
+  test('task logs stored before the upgrade are still listed after an upgraded worker stores a new log', async () => {
     await lab.serve('arpeggio', 'logging-today', 'new-pod-3', { tasks: loggingTasks.typeScript });
     await lab.client('arpeggio', "app.send_task('talk', ['today', 'fail'], queue='logging-today', task_id='today')");
     const logs = async () =>
@@ -267,7 +267,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
         (['typescript', 'celery'] as const).map((runtime) => ({ connection, runtime })),
       ),
     )(
-      'a $runtime worker on $connection obeys the per-key limits (`perKey`) and the deduplication (`unique`) that the new operator sets for a queue',
+      'a $runtime worker on $connection obeys the per-key concurrency limits and the deduplication that the new operator sets for a queue',
       async ({ connection, runtime }) => {
         const named = (name: string): string => `${connection}-${runtime}-${name}`;
         await createQueues(lab, connection, { [named('queue')]: rules });
@@ -338,7 +338,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
       },
     );
 
-    test('repeats no task', () => {
+    test('runs no task twice', () => {
       expect(['small-chord', 'small-rabbit', 'small-unreported'].map((gate) => lab.calls(gate).length)).toEqual([
         1, 1, 0,
       ]);
@@ -388,12 +388,12 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
           ]);
       });
 
-      test('that differ only in a header or in the type of their key each get their own result or that of their near-duplicate', async () => {
+      test('that may or may not be duplicates of each other each end with the result of one of the two calls', async () => {
         for (const [name, other] of Object.entries(ambiguous))
           expect([name, other].map(named)).toContain(await resultOf(name));
       });
 
-      test('that belong to Workflows continue, but the call of a suspended Workflow waits until that Workflow is resumed', async () => {
+      test('that belong to a suspended Workflow run only after that Workflow is resumed', async () => {
         expect(await resultOfWorkflow(named('step'))).toBe(named('step'));
         await resultOf('number-new');
         expect(lab.calls(named('suspended'))).toEqual([]);
@@ -401,7 +401,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
         expect(await resultOfWorkflow(named('suspended'))).toBe(named('suspended'));
       });
 
-      test("keep waiting for their key's rate limit or their debounce period, until the queue's settings change", async () => {
+      test('keep waiting for their rate limit or debounce period, and run once that setting is removed or shortened', async () => {
         expect(['rated-2', 'far-1', 'far-2', 'far-3'].flatMap((name) => lab.calls(named(name)))).toEqual([]);
         await lab.change('TaskQueue', named('rated'), { perKey: { rateLimit: null } });
         await lab.change('TaskQueue', named('debounced'), {

@@ -162,7 +162,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
     });
     afterAll(() => operator.stop());
 
-    test('a run still counts against its limit on concurrent runs, and the runs that wait for it start in their earlier order', async () => {
+    test('a run from before the upgrade keeps its slot in a concurrency limit, and the waiting runs start in their original order', async () => {
       const newcomer = { task: 'add', queue: 'split-now', limit: { name: 'release', key: 'acme', overlap: 'Skip' } };
       expect(await lab.space.run('newcomer', newcomer)).toMatchObject({ state: 'Skipped' });
       expect(await clients.plugin('limits')).toMatch(/^release +acme +1\/1 +2 +holder +next, last$/m);
@@ -189,7 +189,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
         expect(await endOf(name)).toMatchObject({ result: [false, 3], signals: [{ verified: false }] });
     });
 
-    test('a retried chain with a `wait` step needs a new signal for its second attempt', async () => {
+    test('a chain that was being retried during the upgrade waits at its `wait` step until it gets a new signal', async () => {
       expect(await lab.space.workflowStatus('retrying')).toMatchObject({ waitingFor: [{ pass: 2 }] });
       await clients.plugin('signal', 'retrying', 'go', '2', '--pass', '2');
       expect(await endOf('retrying')).toMatchObject({ state: 'Succeeded', result: ['retried'] });
@@ -221,7 +221,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
       const named = (name: string): string => `${connection}-${name}`;
       const shownRun = (canvas: string) => () => shownObject(lab, `canvasruns/${runOf(connection, canvas)}`);
 
-      test("a canvas that runs without the operator's help still completes if the worker that held its task has died", async () => {
+      test('a canvas whose workers send each next step themselves still completes if one of those workers has died', async () => {
         expect(await resultOf(connection, 'held')).toEqual([named('held')]);
         expect(await resultOf(connection, 'python-held')).toEqual(['held']);
         for (const [canvas, result] of Object.entries(endingInCelery))
@@ -241,7 +241,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
         await expect.poll(shownRun('cancelled'), patiently).toMatchObject({ status: { state: 'Cancelled' } });
       });
 
-      test('deduplicated calls share an outcome only if their headers are equal, and every other task runs once', async () => {
+      test('calls that were merged as duplicates share one result, while calls with different headers get their own', async () => {
         for (const id of ['acme', 'acme-merged', 'globex', 'scheduled', 'scheduled-merged', 'first', 'second'])
           expect(await storedAs(connection, id)).toMatchObject({ result: named(id.replace('-merged', '')) });
         const calls = [...runOnce, ...neverRun].flatMap((gate) => lab.calls(named(gate)).map(() => gate));
@@ -249,7 +249,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
       });
     });
 
-    test("canvases that workers run without the operator's help are listed as Succeeded in the end, except those that were cancelled", async () => {
+    test('canvases whose workers send each next step themselves are eventually listed as Succeeded or Cancelled', async () => {
       const states = async () =>
         (await listedByDataApi(lab, 'canvasruns'))
           .map(({ status }) => (status as WorkflowStatus).state ?? '')

@@ -40,7 +40,7 @@ describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({
       { pod: 'failing', reason: 'RepeatedFailures', restarts: 0 },
       { pod: 'fatal', reason: 'FatalError', restarts: 1 },
     ] as const)(
-      'a worker pod that was barred from taking tasks (reason: $reason) is readmitted after one of its tasks succeeds',
+      'a worker pod that was taken out of service (reason: $reason) returns to service after one of its tasks succeeds',
       async ({ pod, ...recorded }) => {
         const fault = join(lab.volume, 'no-fault');
         const worker = await startDevicePod(lab, { startLaunched, startWorker }, { connection, pod, fault });
@@ -58,7 +58,7 @@ describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({
     );
   });
 
-  test('the custom Redis priority lists of a Celery pool at zero pods are still counted, receive new tasks and are consumed', async () => {
+  test("a Celery pool scaled to zero keeps using its app's custom Redis priority lists for both old and new tasks", async () => {
     const { redis: connection } = lab.connections;
     await lab.space.create('Workflow', 'urgent', { task: 'add', args: [2, 1], queue: 'python', priority: 5 });
     await untilStatusHas(lab, 'TaskQueue', 'python', /"waiting":3/);
@@ -75,7 +75,7 @@ describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({
     expect(await lab.client('redis', source)).toBe('[2, 8]');
   });
 
-  test('a run that was retried from its first step before the upgrade continues without running that step a third time', async () => {
+  test('a run that was retried from its first step before the upgrade finishes without repeating that step again', async () => {
     expect(await lab.untilState('set-up-again', 'Succeeded')).toMatchObject({ result: 'work' });
     expect([lab.calls('setup').length, lab.calls('work').length]).toEqual([0, 1]);
   });

@@ -60,7 +60,7 @@ describe.each(testedRecordings(7))('after an upgrade from Arpeggio $version', ({
     await expect.poll(() => statusOf('brief')).toMatchObject({ replicas: 1, unusedPods: { count: 3, of: 3 } });
   });
 
-  test('a delayed message that becomes due is queued behind one that became due before the upgrade, and ahead of undelayed messages', async () => {
+  test('delayed messages that became due before and after the upgrade are queued in that order, ahead of undelayed messages', async () => {
     const waiting = () => callRedis(lab.redis.url, 'LRANGE', 'delayed', '0', '-1') as Promise<string[]>;
     await expect.poll(waiting).toHaveLength(3);
     expect((await waiting()).map(messageId).toReversed()).toEqual(['first', 'second', 'plain']);

@@ -38,12 +38,12 @@ describe.each(testedRecordings(8))('after an upgrade from Arpeggio $version', ({
     await lab.stop();
   });
 
-  test('a TaskQueue that had reserved its Redis key prefix on another server reserves the prefix on its current server', async () => {
+  test('a TaskQueue whose Redis server has changed reserves its key prefix on the new server', async () => {
     await untilStatusHas(lab, 'TaskQueue', 'later', new RegExp(`"server":"[^"]*:${new URL(lab.redis.url).port}"`));
     await untilStatusHas(lab, 'TaskQueue', 'later', /"isRefused":false/);
   });
 
-  test('a plain Celery chain that the operator only observes is listed as before, and as Succeeded once its remaining steps have run', async () => {
+  test('a chain sent with plain Celery before the upgrade is still listed, and shows as Succeeded once its remaining steps have run', async () => {
     const job = () => shownObject(lab, 'celeryjobs/last-step');
     const [{ elements, counts } = {}] = loaded.shown['celeryjobs/last-step'] ?? [];
     expect(elements).toHaveLength(4);

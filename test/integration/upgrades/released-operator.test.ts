@@ -106,7 +106,7 @@ describe.each(testedReleases(3))('during an upgrade or rollback, the operator of
     expect(lab.calls('sent')).toHaveLength(2);
   });
 
-  test("does not disturb canvases that workers run without an operator's help, and the current operator later records that they have ended", async () => {
+  test('does not interfere with canvases whose workers send each next step themselves', async () => {
     await site.letWorkersDrive('default', 'nobody');
     const ends = await site.send(chainOf(call('gate', 'meanwhile'), call('gate', 'afterwards')));
     const queued = await site.send(call('gate', 'sent', { queue: 'nobody' }));

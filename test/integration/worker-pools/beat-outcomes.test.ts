@@ -62,7 +62,7 @@ test.each([
   { story: '1 1✗ 2 2✓+✓✓ 3 3✗', runs: 1, why: 'do not count as consecutive if a success may have gone unseen' },
   { story: '1 1✗ leader 2 2✗ leader', runs: 2, why: 'count once under each new leader' },
 ])(
-  "a pool's status counts how many times in a row the task of a Celery beat entry has failed: failures $why",
+  "a pool's status shows the number of consecutive failures of a Celery beat task, where failures $why",
   async ({ story, runs }) => {
     expect((await failingAfter(story))?.runs).toBe(runs);
   },

@@ -66,7 +66,7 @@ const otherPools = inFullRun(['solo', 'RabbitMQ'], ['threads', 'Redis'], ['geven
 describe.each([...setups, ...otherPools])(
   'a %s worker pod on %s that fails all its tasks while other pods succeed',
   (runtime, broker) => {
-    test('is taken out of service before any task runs out of retries, and restarts its worker if it fails again after returning', async () => {
+    test('is taken out of service before any task runs out of retries', async () => {
       const pool = await open(runtime, broker, { replicas: 2, concurrency: 1 });
       const { name, broken } = pool;
       const runMap = async (run: string, range: number) => {
@@ -118,7 +118,7 @@ describe.each([...setups, ...otherPools])(
 );
 
 describe.each(isFullRun ? setups : setups.slice(0, 1))('a %s worker pool on %s', (runtime, broker) => {
-  test('takes a pod out of service if its tasks keep retrying because of an exception, but not if they retry without an exception', async () => {
+  test('takes a pod out of service if its tasks keep retrying after exceptions, but not if they retry only to poll', async () => {
     const pool = await open(runtime, broker, { replicas: 2, concurrency: 2 });
     const { broken } = pool;
     await pool.space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
@@ -169,7 +169,7 @@ test.each([
   ['TypeScript', disabled],
   ...inFullRun(['prefork', disabled], ['TypeScript', otherErrors]),
 ] as const)(
-  'a %s worker that fails every task stays in service if its `ejection` setting excludes the failures: %j',
+  'a %s worker that fails every task stays in service if its pool is configured to ignore those failures: %j',
   async (runtime, ejection) => {
     const { broken, call } = await open(runtime, 'Redis', { replicas: 1, concurrency: 1, ejection });
     broken.break();
@@ -179,7 +179,7 @@ test.each([
 );
 
 test.for(['prefork', 'TypeScript'] as const)(
-  "with `undoFailingRelease` (automatic rollback), a pool's only %s pod stops taking tasks for a while after its first failures, sparing the backlog",
+  "with automatic rollback enabled, a pool's only %s pod stops taking tasks after a few failures instead of failing the whole backlog",
   async (runtime) => {
     const spec = { replicas: 1, concurrency: 1, undoFailingRelease: true };
     const { broken, call } = await open(runtime, 'Redis', spec);

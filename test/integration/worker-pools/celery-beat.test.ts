@@ -71,7 +71,7 @@ async function afterMoreRuns(lab: BeatLab): Promise<void> {
 }
 
 describe("a worker pool's Celery beat on Redis", () => {
-  test('the queue of a beat entry with `expires` is reported even before the entry has sent its first task', async () => {
+  test('reports the queue of a periodic task with `expires` even before that task has been sent for the first time', async () => {
     const SETTINGS = JSON.stringify({ task_routes: { 'periodic.*': { queue: 'mail' } } });
     const { lab } = await open({ ENTRIES: 'expiring', SETTINGS });
     lab.start();

@@ -62,7 +62,7 @@ test("a Workflow's task that expires in Redis before the first pod is ready is c
 });
 
 test.concurrent.for(['redis', 'rabbitmq'])(
-  'on %s, a pool at zero pods reports a periodic task that expired unrun, and with `startBeforeExpiry` starts a pod in time',
+  'on %s, a pool scaled to zero starts a pod before a periodic task expires only if `startBeforeExpiry` is set',
   { timeout: 400_000 },
   async (name, { expect, onTestFinished }) => {
     const connection = name === 'redis' ? redis.connection(1) : withBroker(redis.connection(2), rabbit.url);

@@ -202,7 +202,7 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s worker pool with GPUs', 
     await expect.poll(async () => (await pool.condition())?.message, patiently).toMatch(/is lost.*Unknown Error/);
   });
 
-  test('whose health check is required has its worker exit while the GPUs are missing, and start once they work', async () => {
+  test('and a required GPU health check starts its worker only once the GPUs are available', async () => {
     const pool = await open(runtime, { spec: required, state: { gpus: [] } });
     await expect(pool.start()).rejects.toThrow(/DevicesMissing/);
     const [task, starting] = [await pool.send('describe'), pool.start()];
@@ -233,7 +233,7 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s worker pool with GPUs', 
       ['GpuLost', { gpus: [fallenOffTheBus] }, /GPU is lost/] as const,
     ) as readonly (readonly [string, DriverState, RegExp])[],
   )(
-    'reports %s for a driver that is faulty from the start (%j), and still takes tasks',
+    'keeps taking tasks and reports the reason %s if the GPU driver is faulty from the start: %j',
     async (reason, state, error) => {
       const pool = await open(runtime, { state, times: { timeoutMs: 5_000 } });
       await pool.start();
@@ -292,7 +292,7 @@ test.each([
   },
 );
 
-test('concurrent steps in one pod each show their GPU utilization if each has its own GPU (`perTask`), and show none otherwise', async () => {
+test('steps that run concurrently in one pod show their GPU utilization only if each step has its own GPU', async () => {
   const state = {
     gpus: [
       { percent: 80, mebibytes: 2_048 },

@@ -77,7 +77,7 @@ describe.each([
 ] as const)(
   'a healthy %s pod on %s beside a busy pod of the same pool (older Arpeggio release: %s)',
   (runtime, broker, release) => {
-    test('keeps taking a task after five failures from bad input, and after many more stops taking only that task', async () => {
+    test('stops taking a task that has failed many times on bad input, but keeps taking other tasks', async () => {
       const { send, sendTimes, free, endLongTask } = await openWithBusySibling([runtime, broker], release);
       await sendTimes(5, 'convert', null);
       await (await send('convert', '')).get({ timeout: 30 });
@@ -107,7 +107,7 @@ test.each(
     ['TypeScript', 'Redis', 'keyed'],
   ),
 )(
-  'a healthy %s pod on %s (%s) that was barred from a task after bad inputs serves other queues, and is readmitted if no other pod completes that task',
+  'a healthy %s pod on %s (%s) that stopped taking a task after many bad inputs takes it again if no other pod completes it',
   async (runtime, broker, kind) => {
     const { send, sendTimes, sendToOtherQueue, free } = await openWithBusySibling([runtime, broker, kind]);
     const bad = await sendTimes(80, 'convert', null);

@@ -114,7 +114,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     await expect.poll(lab.running, patiently).toEqual(['shop:2', 'shop:2']);
   });
 
-  test('at a full ResourceQuota restores its only pod if the new version cannot start, and keeps that pod until the spec is corrected', async ({
+  test('at a full ResourceQuota brings back its old pod if the replacement pod cannot start', async ({
     expect,
     onTestFinished,
   }) => {
@@ -166,7 +166,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     await expect.poll(async () => JSON.stringify((await lab.deployment()).spec), patiently).toContain('restartedAt');
   });
 
-  test('at a full ResourceQuota completes a rollout whose pods were at first rejected for another reason', async ({
+  test('at a full ResourceQuota completes a rollout once the missing ServiceAccount of its new pods is created', async ({
     expect,
     onTestFinished,
   }) => {
@@ -229,7 +229,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     ['refused', { podLabels: { team: 'shop' } }],
     ['taken back', unpullable],
   ] as const)(
-    'whose rollout is %s reports that no pod serves the newly added queue',
+    'reports that no pod serves a newly added queue if the rollout that adds the queue is %s',
     async ([, change], { expect, onTestFinished }) => {
       const lab = await openPool({ expect, onTestFinished }, { replicas: 1, accelerator: {} });
       await lab.space.create('TaskQueue', 'more', {});
@@ -252,7 +252,10 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     await expect.poll(obstacle, patiently).toContain('ResourceQuota');
   });
 
-  test('reports only the error of its current pod template', async ({ expect, onTestFinished }) => {
+  test('stops reporting the error of an earlier pod template once the template has changed', async ({
+    expect,
+    onTestFinished,
+  }) => {
     const celery = { runtime: 'Celery', celery: { app: 'shop', beat: { resources: {} } } };
     const lab = await openPool({ expect, onTestFinished }, { replicas: 1, ...celery, ...unpullable }, '1');
     const messages = async () => JSON.stringify((await lab.pool()).status?.conditions);
@@ -310,7 +313,7 @@ describe.for(['the chart', '0.7.0'])(
       },
     );
 
-    test.concurrent(`whose Deployment cannot be updated because of an admission policy ${isOld ? 'names the missing permission' : 'keeps scaling'}`, async ({
+    test.concurrent(`${isOld ? 'names the missing permission' : 'keeps scaling'} if an admission policy forbids updates of its Deployment`, async ({
       expect,
       onTestFinished,
     }) => {
@@ -343,7 +346,7 @@ describe.for(['the chart', '0.7.0'])(
       await expect.poll(lab.running, patiently).toEqual([]);
     });
 
-    test.concurrent('reverts a `kubectl scale` of its Deployment, but yields to a leftover HorizontalPodAutoscaler and reports it', async ({
+    test.concurrent('reports a HorizontalPodAutoscaler that also scales its Deployment, and does not override that autoscaler', async ({
       expect,
       onTestFinished,
     }) => {
@@ -379,7 +382,7 @@ describe("a WorkerPool's broker connection Secret", { timeout: 600_000 }, () => 
     await lab.until(reason);
   }
 
-  test('causes the worker and beat pods to be replaced only when its data changes, also if it changed while no operator ran', async ({
+  test("causes the worker and beat pods to be replaced only when the Secret's data changes", async ({
     expect,
     onTestFinished,
   }) => {
@@ -413,7 +416,7 @@ describe("a WorkerPool's broker connection Secret", { timeout: 600_000 }, () => 
   });
 
   test.for(testedReleases(7))(
-    'has the same checksum as under operator $version, so an upgrade does not replace a pod that was restored after a failed rollout',
+    "does not appear changed after an upgrade from operator $version, so the pool's pod is not replaced",
     async ({ commit }, { expect, onTestFinished }) => {
       const stateOf = async ({ deployment, uids }: Lab) => {
         const annotations = (await deployment()).metadata!.annotations!;
@@ -434,7 +437,7 @@ describe("a WorkerPool's broker connection Secret", { timeout: 600_000 }, () => 
   );
 
   test.for(testedReleases(3))(
-    'causes no replacement of a busy pod that operator $version created',
+    'can be annotated after an upgrade from operator $version without causing a busy pod to be replaced',
     async ({ commit }, { expect, onTestFinished }) => {
       const lab = await underReleasedOperator(commit, async () => {
         const opened = await openPool({ expect, onTestFinished }, { replicas: 1 });

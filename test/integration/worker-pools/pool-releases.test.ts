@@ -90,7 +90,7 @@ describe('the script that starts the workers of a Celery pool', () => {
     await expect.poll(events, patiently).toContain(cause);
   }
 
-  test('is in one ConfigMap for workers and beat, which is recreated when a pod finds it missing', async () => {
+  test('is stored in a ConfigMap, which the operator recreates if a pod finds it missing', async () => {
     await createPool({ beat: {} });
     await expect.poll(arePodsSmall, patiently).toEqual([true, true]);
     const owned = [{ immutable: true, metadata: { ownerReferences: [{ kind: 'WorkerPool', name: 'cpu' }] } }];
@@ -103,7 +103,7 @@ describe('the script that starts the workers of a Celery pool', () => {
     expect(await arePodsSmall()).toEqual([true, true]);
   });
 
-  test('is embedded in the pod spec if the ConfigMap that should hold it has the wrong content, even while tasks are waiting', async () => {
+  test('is embedded in the pod spec instead if its ConfigMap has the wrong content', async () => {
     await redis.lpush('work', '{}');
     await createPool();
     await expect.poll(arePodsSmall, patiently).toEqual([true]);
@@ -128,7 +128,7 @@ describe('a new pod template of a WorkerPool', () => {
   const statusOf = async () => (await readObject(cluster.api, 'WorkerPool', namespace.name, 'cpu')).status;
   const patiently = { timeout: 60_000 };
 
-  test('whose pods cannot start is still reported after the pool has scaled to zero, until a pod starts', async () => {
+  test('whose pods cannot start is still reported as failed after the pool has scaled to zero', async () => {
     await namespace.create('WorkerPool', 'cpu', { queues: ['work'], autoscaling });
     await redis.lpush('work', '{}');
     await untilCondition(cluster.api, { ...pool('cpu'), reason: 'Ready' });

@@ -135,7 +135,7 @@ test.for<Setup>([
     }),
   ),
 ])(
-  'a terminating $pool pod on $broker hands the tasks that agree to stop over to another pod, and finishes its other task (%#)',
+  'when a $pool pod on $broker terminates, its interruptible tasks move to another pod and its other task finishes in place (case %#)',
   async (setup) => {
     const { space, connection, path, startPod, send, untilBegun, resultOf } = await openLab(setup);
     const plain = {
@@ -169,7 +169,7 @@ test.for(
     ...onBoth({ pool: 'threads', launch: { release: '5.4.0' } }),
     ...onBoth({ pool: 'prefork', launch: { settings: { acks: 'Early' }, args: ['--pool-start-method=spawn'] } }),
   ),
-)('the only task of a terminating $pool pod on $broker resumes in the next pod', async (setup) => {
+)('a task that is interrupted when its $pool pod on $broker terminates resumes in the next pod', async (setup) => {
   const { space, path, startPod, untilBegun } = await openLab(setup);
   const { child } = await startPod('b');
   await space.create('Workflow', 'fit', strictStep(path('step')));

@@ -269,7 +269,7 @@ describe.concurrent('a pool that starts pods ahead of expected work (`startAhead
     await expect.poll(decision, patiently).toMatchObject(ahead(2, 'and 1 more'));
   });
 
-  test('starts a pod before a delayed message is due, and before a step is due according to the timing of an earlier run', async ({
+  test('starts a pod shortly before a delayed message is due, and before a step is expected to begin based on earlier runs', async ({
     expect,
   }) => {
     await Promise.all([open('delayed'), open('second'), namespace.create('TaskQueue', 'first', {})]);

@@ -106,7 +106,7 @@ test.each([
   expect(await podOf(name)).toBeUndefined();
 });
 
-test("ports in a pool's spec are added to the worker's port, a probe replaces the default probe, and both can be removed again", async () => {
+test("ports and probes in a pool's spec are applied to the worker container, and removing them restores the defaults", async () => {
   const ports = [{ name: 'metrics', containerPort: 9091, protocol: 'TCP' }];
   const health = { name: 'health', containerPort: 8080, protocol: 'TCP' };
   const path = `/apis/arpeggio.dev/v1alpha1/namespaces/${namespace}/workerpools/probed`;

@@ -191,7 +191,7 @@ test.each([
   await expect(space.create('WorkerPool', 'refused', spec)).rejects.toThrow(says);
 });
 
-test("only a user who may update a Deployment may name it in a pool's `workloadRef`", async () => {
+test('the API server refuses a pool whose `workloadRef` names a Deployment that the user has no permission to update', async () => {
   const kubectl = (words: string, input?: string) =>
     kubectlFor(cluster).run([...words.split(' '), '-n', namespace], input);
   await kubectl('create role pools --verb=create --resource=workerpools.arpeggio.dev,pods');
@@ -210,7 +210,7 @@ test("only a user who may update a Deployment may name it in a pool's `workloadR
   expect(await create('theirs')).toContain('needs the right to update Deployment theirs');
 });
 
-test("an operator that may not list Services still copies the Deployment in a pool's `workloadRef`, and omits Services from the pool's status", async () => {
+test('a pool still copies the pod template of the Deployment in its `workloadRef` if the operator has no permission to list Services', async () => {
   const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
   const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
   onTestFinished(async () => {

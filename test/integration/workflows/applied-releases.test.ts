@@ -69,7 +69,7 @@ const stuck = { schedulerName: 'absent' };
 const unstuck = { schedulerName: null };
 
 describe('while a worker pool is rolling out a new release', () => {
-  test('Workflows from `kubectl` and `kubectl arpeggio submit` wait for the rollout, which `kubectl get` and `kubectl arpeggio why` show', async () => {
+  test('Workflows created with `kubectl` or `kubectl arpeggio submit` wait for the rollout, and their status says so', async () => {
     await changePool({ replicas: 1, image: 'shop:1' });
     await rolledOut();
     await changePool({ image: 'shop:2', ...stuck });
@@ -86,7 +86,7 @@ describe('while a worker pool is rolling out a new release', () => {
     expect(lab.calls('now')).toEqual([]);
   });
 
-  test('Workflows that are created through the API instead of kubectl, set `waitForRelease: Never` or use other pools do not wait for the rollout', async () => {
+  test('a Workflow does not wait for the rollout if a program created it, it sets `waitForRelease: Never`, or it uses another pool', async () => {
     expect(await lab.space.run('program', task)).not.toHaveProperty('releases');
     await kubectl('apply -f -', run('never', { waitForRelease: 'Never' }), run('other', { queue: 'nobody' }));
     await Promise.all([lab.untilState('never', 'Succeeded'), lab.untilState('other', 'Running')]);
@@ -258,7 +258,7 @@ describe('a Workflow applied just before an update of the WorkflowTemplate or Wo
     await lab.untilState(name, 'Succeeded');
   });
 
-  test('runs the updated template even if a slow Helm upgrade, set up as the manual describes, applies that template seconds later', async () => {
+  test('runs the updated template even if Helm applies that template seconds after the Workflow', async () => {
     const page = readFileSync(join(REPOSITORY, 'docs/operate/new-images.md'), 'utf8');
     const chart = mkdtempSync(join(sharedTempFolder(), 'chart-'));
     // Helm sends these after the Workflows, and needs seconds for them.

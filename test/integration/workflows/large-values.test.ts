@@ -90,7 +90,7 @@ function objectOf({ result }: WorkflowStatus) {
   return { get: () => store.get({ run, digest }), remove: () => store.removeRun(run) };
 }
 
-test('results that are too large for Redis reach the next tasks, alone and in lists', async () => {
+test('results that are too large for Redis still reach the next task, both as a single value and within a list', async () => {
   const make = (mebibytes: number): object => ({ task: 'make_text', args: [mebibytes], immutable: true });
   const status = await space.run('passes', {
     chain: [make(4), { task: 'measure' }, { group: [make(2), make(0), make(3)] }, { task: 'measure', args: ['last'] }],
@@ -104,7 +104,7 @@ test("a Workflow's status and the result backend show where a final result that 
   expect((await stored(status))?.length).toBe(2 * MIB + 2);
 });
 
-test('large results in the object store are deleted once their Workflow and its Redis results are gone, even if no operator ran then', async () => {
+test('large results are deleted from the object store once their Workflow and its results in Redis are gone', async () => {
   const readable = await space.run('readable', { task: 'make_text', args: [2] });
   await cluster.api.expect('DELETE', objectPath('Workflow', 'values', 'readable'));
   const one = await space.run('one', { task: 'make_text', args: [2] });
@@ -145,7 +145,7 @@ test('a large cached result outlives its Workflow, and is deleted when neither i
   expect(await stored(again)).toBeDefined();
 });
 
-test('a map whose batches are cached in the object store computes only changed items, and the batches are deleted once nothing uses them', async () => {
+test('a map whose results are cached in the object store computes only the changed items when it runs again', async () => {
   const [count, batch, length] = [200, 10, 5_400];
   const specOf = (items: readonly number[]): object => ({
     defaultQueue: 'small',

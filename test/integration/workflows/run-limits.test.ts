@@ -51,11 +51,11 @@ describe('a limit on how many Workflows run at once', () => {
     await kubectl(applying, template('release', spec));
   });
 
-  test('must have a name if the Workflow does not use a WorkflowTemplate', async () => {
+  test('is refused if it has no name and its Workflow does not use a WorkflowTemplate', async () => {
     expect(await kubectl.refused(applying, workflow('wrong', gated('a', {})))).toContain('limit.name is required');
   });
 
-  test('starts waiting runs with the same key in order, despite a restart, a Redis data loss, a cancel, a deletion and a retry', async () => {
+  test('starts waiting runs in their order of creation, even after an operator restart and a Redis data loss', async () => {
     await release('z-first', 'acme');
     await lab.untilCalled('z-first');
     await operator.stop();
@@ -118,7 +118,7 @@ describe('a limit on how many Workflows run at once', () => {
     await lab.untilState('second', 'Succeeded', 20_000);
   });
 
-  test('with `overlap: Skip` does not skip a run that was created after the last task of the previous run had returned', async () => {
+  test("with `overlap: Skip` lets a new run start if the previous run's last task has finished, even before the operator has noticed", async () => {
     const limit = { name: 'in-turn', overlap: 'Skip' };
     await lab.space.create('Workflow', 'returned', gated('returned', limit));
     await lab.untilCalled('returned');
@@ -154,7 +154,7 @@ describe('a limit on how many Workflows run at once', () => {
     expect([(await read('old')).status?.state, lab.calls('skipped')]).toEqual(['Cancelled', []]);
   });
 
-  test('still counts a run that waits for a signal inside a template, and lets a run with `overlap: Replace` cancel it', async () => {
+  test('treats a run that is waiting for a signal as still running, so a new run is skipped or replaces it', async () => {
     const wide = { map: { task: 'echo', range: 100_000 } };
     await kubectl(applying, template('approval', { chain: [{ wait: 'sign-off' }, wide] }));
     await lab.space.create('Workflow', 'asking', {

@@ -71,7 +71,7 @@ test('a CronWorkflow with the policy Replace cancels its previous run, which the
   lab.open('replaced');
 });
 
-test("a CronWorkflow's backfill waits for a missing template, and gives each run its scheduled times in the CronWorkflow's time zone", async () => {
+test("a CronWorkflow's backfill passes each run its scheduled time in the CronWorkflow's time zone", async () => {
   const parameters = { day: { $schedule: 'time' }, since: { $schedule: 'previousTime' } };
   const backfill = { from: '2025-03-29T00:00:00Z', to: '2025-03-30T12:00:00Z' };
   const timing = { cron: ['30 2 29,30 3 *'], timeZone: 'Europe/Berlin' };

@@ -51,7 +51,7 @@ const states = [
 ] as const;
 
 test.each(states)(
-  'Workflows can still be ended while their separate broker server is $what, and their unsent tasks are not sent after it recovers',
+  'Workflows can still end while a broker server separate from the result backend is $what, and their unsent tasks are never sent',
   async (state) => {
     const name = `apart-${state.what.replaceAll(' ', '-')}`;
     const space = await openTestNamespace(cluster.api, name, results.connection(state.db), {

@@ -113,7 +113,7 @@ test('a signal sent to a run that still waits for its concurrency limit is not l
   });
 });
 
-test('a signal for a Workflow is kept while its TaskQueue is missing, and refused with an error while its template is missing', async () => {
+test("a signal sent to a Workflow is accepted while the Workflow's TaskQueue is missing, but refused while its template is missing", async () => {
   await lab.space.create('Workflow', 'homeless', { chain: [{ task: 'echo', queue: 'late' }, signOff] });
   await lab.space.create('Workflow', 'unknown', { chain: [{ template: { name: 'late' } }, signOff] });
   await Promise.all([lab.untilState('homeless', 'NoQueue'), lab.untilState('unknown', 'TemplateNotFound')]);

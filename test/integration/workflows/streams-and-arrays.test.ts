@@ -78,11 +78,14 @@ describe.each(['numpy', 'old', 'typescript', 'process'] as const)(
       { of: 'single results', map: task('pad', place) },
       { of: 'chunks', map: task('pad', place, { chunk: 3 }) },
       { of: 'batches', map: task('pad_all', place, { batch: 3 }) },
-    ])('arrives whole and in order when it consists of $of, both as a list and as an iterator', async ({ map }) => {
-      const readers = { group: [task('show', place), task('show', place, stream)] };
-      const got = await endOf(place, { map: { ...map, range: 20 } }, readers);
-      expect(got).toEqual([[numbers(20)], [{ iterator: numbers(20) }]]);
-    });
+    ])(
+      'reaches the next task complete and in order, as a list or as an iterator, when a map produces it as $of',
+      async ({ map }) => {
+        const readers = { group: [task('show', place), task('show', place, stream)] };
+        const got = await endOf(place, { map: { ...map, range: 20 } }, readers);
+        expect(got).toEqual([[numbers(20)], [{ iterator: numbers(20) }]]);
+      },
+    );
   },
 );
 
@@ -134,7 +137,7 @@ test.each([
   { from: 'laptop', to: 'laptop', want: rows },
   { from: 'numpy', to: 'old', want: [0, 1, 2].map((at) => [at, at + 0.5]) },
 ] as const)(
-  'a NumPy-style array that a batch task returns in the pool $from reaches the pool $to split into one row for each batch item',
+  'an array returned by a batch task in the pool $from reaches the next task in the pool $to as one row per item',
   async ({ from, to, want }) => {
     const map = task('embed', from, { ...binary, range: 3, batch: 2 });
     const got = await endOf(from, { map }, { group: [task('show', to), task('show', to, stream)] });
@@ -202,7 +205,7 @@ describe.each(['numpy', 'old', 'laptop'] as const)(
       { how: 'replace by a chain', want: [[all], all] },
       { how: 'replace by a chord', want: [[[0, all]], all] },
     ])(
-      'passes the whole list from its input iterator on to its next attempt or its replacement task ($how)',
+      'can pass its input iterator to its own retry or replacement task, which receives the whole list ($how)',
       async ({ how, want }) => {
         const map = task('pad', place, { range: 12 });
         expect(await endOf(place, { map }, task('pass_on', place, { ...stream, args: [how] }))).toEqual(want);

@@ -109,7 +109,7 @@ describe('`kubectl apply`', () => {
 });
 
 describe('a Workflow that names a WorkflowTemplate in `spec.template`', () => {
-  test('waits until the template exists and then runs it, and can be applied again but not changed', async () => {
+  test('waits until the template exists, and then runs it', async () => {
     const early = workflow('early', { template: { name: 'late', parameters: { rows: 240 } } });
     await kubectl(applying, early);
     await lab.untilState('early', 'TemplateNotFound');
@@ -236,7 +236,7 @@ describe('a Workflow that uses WorkflowTemplates as steps', () => {
   const middle = { parameters: [{ name: 'rows', type: 'array' }], group: [step('leaf', { rows: use('rows') })] };
   const leaf = (version: number) => echoing('leaf', version, { parameters: middle.parameters, immutable: true });
 
-  test('waits until all nested templates exist, copies them once, and can be applied again unchanged', async () => {
+  test('waits until all nested templates exist, and then runs them', async () => {
     await kubectl(applying, template('middle', middle));
     await poll(() => readyOf('middle')).toMatch(/TemplateNotFound .*no WorkflowTemplate leaf/);
     await kubectl(applying, workflow('nested', spec));
@@ -260,7 +260,7 @@ describe('a Workflow that uses WorkflowTemplates as steps', () => {
     expect((await plugin('get', 'nested', ...here)).stdout).toContain('template leaf');
   });
 
-  test('uses the current templates when it is resubmitted, and also runs from a CronWorkflow and inside another template', async () => {
+  test('uses the latest versions of the templates when it is resubmitted', async () => {
     await kubectl(applying, leaf(2));
     await plugin('resubmit', 'nested', '--name', 'nested-again', ...here);
     expect((await lab.untilState('nested-again', 'Succeeded')).result).toEqual([[2, [3]]]);

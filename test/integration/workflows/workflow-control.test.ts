@@ -147,7 +147,7 @@ describe('retrying a Workflow with `retryFailed`', () => {
     expect(await lab.untilState('reopened', 'Succeeded')).toMatchObject({ round: 1, retried: 7 });
   });
 
-  test('is the only way to undo a cancel, and works after an operator restart', async () => {
+  test('resumes a cancelled Workflow, whereas only setting `cancel` back to false is refused', async () => {
     const spec = { chain: [gate('taken-1'), { task: 'add', args: [5], immutable: true }] };
     await lab.space.create('Workflow', 'taken', spec);
     await lab.untilCalled('taken-1');
@@ -174,7 +174,7 @@ describe('retrying a Workflow with `retryFailed`', () => {
     expect(['old-1', 'old-2', 'old-3'].map((name) => lab.calls(name).length)).toEqual([1, 2, 1]);
   });
 
-  test('is refused with a warning event while `cancel` is still set, and does not keep the Workflow from being deleted after its TTL', async () => {
+  test('is refused with a warning event while `cancel` is still set', async () => {
     await lab.space.create('Workflow', 'still', { task: 'add', args: [1], queue: 'nobody' });
     await waiting('nobody', 1);
     // Asked for while it ran, before anybody thought of a cancel.
@@ -191,7 +191,7 @@ describe('retrying a Workflow with `retryFailed`', () => {
     await until('it is deleted', 60_000, async () => !(await lab.isThere('still')));
   });
 
-  test('after its deadline has passed ends the run again, with a message that advises increasing or removing the deadline', async () => {
+  test('fails again at once if the deadline has passed, with advice to increase or remove the deadline', async () => {
     await lab.space.create('Workflow', 'brief', { task: 'add', args: [1], queue: 'nobody', deadline: '1h' });
     await waiting('nobody', 1);
     await lab.patch('brief', { deadline: '1s' });

@@ -259,7 +259,7 @@ describe('with two operators', () => {
     return { child, said: (text) => said.join('').includes(text) };
   }
 
-  test('a leader that was paused beyond its lease does no harm when it resumes', async () => {
+  test('a leader that was frozen until its lease expired causes no task to run twice when it wakes up', async () => {
     await stopOperator();
     const first = startProcess('sleeper');
     await until('the first leads', 60_000, () => Promise.resolve(first.said('"leading"')));

@@ -128,7 +128,7 @@ describe("the API server's validation of a Workflow", () => {
     expect(await kubectl.refused(['create', '-f', '-'], workflow('bad', spec))).toContain(says);
   });
 
-  test('accepts mistakes in steps nested more than two levels deep, and leaves those to the operator', async () => {
+  test('does not detect mistakes in steps that are nested more than two levels deep', async () => {
     const spec = { chain: [{ group: [{ chain: [{ taks: 'a' }] }] }] };
     expect(await kubectl(['create', '-f', '-'], workflow('deep', spec))).toContain('created');
   });

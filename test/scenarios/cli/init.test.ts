@@ -75,7 +75,7 @@ test.each([
   },
 );
 
-test("in a monorepo, the Docker ignore file from `arpeggio init` has the root's patterns and each package's patterns under that package's path", async () => {
+test('in a monorepo, the Docker ignore file from `arpeggio init` combines the ignore patterns of the root and of each package', async () => {
   const files = {
     'package.json': { workspaces: ['jobs'] },
     'package-lock.json': { packages: { jobs: {} } },
@@ -158,7 +158,7 @@ test.each([
   },
 );
 
-test("`arpeggio init` advises adding a devDependency to the workspace root's dependencies if tsconfig.json extends a file from it", async () => {
+test("in a workspace, `arpeggio init` advises adding a package to the root's dependencies if tsconfig.json extends that package", async () => {
   const files = {
     'package.json': {},
     'pnpm-lock.yaml': 'importers:\n  apps/jobs: {}',
@@ -263,7 +263,7 @@ test.each([
   },
 );
 
-test('a token that is added to .npmrc after `arpeggio init` fails the image build before any file is copied', async () => {
+test('the Dockerfile from `arpeggio init` fails the build before copying files if a token has since been added to .npmrc', async () => {
   const { root, arpeggio, read } = projectOf({ ...shop, 'workflow.yaml': '' });
   await arpeggio('init');
   const [, command = ''] = /^RUN --mount=type=bind,target=\/context (.*?)\nCOPY \. \./ms.exec(read('Dockerfile')) ?? [];

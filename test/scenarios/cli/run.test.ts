@@ -59,7 +59,7 @@ describe('`arpeggio run` with the example Workflows', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('`--cache-file` keeps the results for the individual items of batches that return binary arrays', async () => {
+  test('a second run with the same `--cache-file` computes only the new items of a map that returns binary arrays', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cache-'));
     const runOver = (over: readonly number[]): Promise<Ended> => {
       const map = { task: 'as_arrays', over, batch: 3, binary: true, cache: { ttl: '1h' } };
