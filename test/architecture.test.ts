@@ -54,14 +54,14 @@ describe('the import rules between the layers of the source code', () => {
     result = cruised.output as ICruiseResult;
   });
 
-  test('cover every source file, because the import linter reads all of them', () => {
+  test('are checked by the import linter in every source file', () => {
     const seen = new Set(result.modules.map(({ source }) => source));
     expect(sources.length).toBeGreaterThan(10);
     expect(sources.filter((path) => !seen.has(path))).toEqual([]);
     expect(result.summary.totalDependenciesCruised ?? 0).toBeGreaterThan(sources.length / 2);
   });
 
-  test('miss no violation because of an import that the import linter cannot resolve', () => {
+  test('are checked for every import, because the import linter can resolve all imports', () => {
     const lost = result.modules
       // The image pipeline has its own dependencies, and its own `tsc` resolves its imports.
       .filter(({ source }) => sources.includes(source) && !source.startsWith('examples/image-pipeline/'))
@@ -83,7 +83,7 @@ describe('the import rules between the layers of the source code', () => {
     expect(cyclesIn(imports)).toEqual([]);
   });
 
-  test("allow only cli/local and cli/testing to import the operator's engine or the worker runtime from outside their own top-level folders", () => {
+  test("let no other program import the operator's engine or the worker's runtime, except cli/local and cli/testing", () => {
     const programs = /^(core|io|operator|worker-image|cli|examples)\//;
     const takers = result.modules.filter(({ source, dependencies }) =>
       dependencies.some(

@@ -37,7 +37,7 @@ export function testAppliedReleases(lab: EffectsLab): void {
   });
 
   test.for(runtimes)(
-    'a Workflow applied together with a new version of a $name worker pool runs on that version, and reports the image that it ran on',
+    'a Workflow that is applied together with an update of its $name worker pool runs on the updated pods',
     async (row, { expect }) => {
       const { name, mountPath, image, runtime } = row;
       const train = { task: 'train', queue: name };

@@ -65,7 +65,7 @@ export function testBrokenReleases(lab: EffectsLab): void {
     { name: 'celery-gpu', releaseOf: celeryRelease },
     { name: 'typescript-gpu', releaseOf: typescriptRelease },
   ])(
-    'the one-GPU worker pool $name is rolled back to a working pod after a rollout of code that cannot be imported',
+    'a worker pool with only one GPU ($name) is rolled back to a working pod if its new code cannot be imported',
     async ({ name, releaseOf }, { expect }) => {
       const accelerator = { resource: `example.com/${name}` };
       const release = (code: string) => poolOf(name, name, { replicas: 1, accelerator, ...releaseOf(code) });

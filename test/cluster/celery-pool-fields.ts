@@ -28,7 +28,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
   beforeAll(() => createDeviceTasks(lab));
   afterAll(() => lab.clear());
 
-  test('a Celery pool gives each process one GPU, replaces the process after a task, and prefetches tasks', async () => {
+  test('a Celery worker pool applies its settings for GPUs per task, `maxTasksPerChild` and prefetching', async () => {
     const spec = { concurrency: 2, prefetch: 3, accelerator: { count: 2, perTask: 1 } };
     const livenessProbe = { exec: { command: ['mkdir', '-p', '/tmp/probed'] }, timeoutSeconds: 60 };
     await lab.apply(queueOf('devices'), celeryPoolOf('devices', { maxTasksPerChild: 1 }, { ...spec, livenessProbe }));
@@ -59,7 +59,7 @@ export function testCeleryPoolFields(lab: EffectsLab): void {
       .toContain('probed');
   });
 
-  test("a Celery pool runs no task while its queue is paused, obeys the queue's limits afterwards, and replaces a process that uses too much memory", async ({
+  test("a Celery worker pool obeys its queue's `paused`, `maxInFlight` and `rateLimit` settings, and its own `maxMemoryPerChild`", async ({
     expect,
   }) => {
     type Stay = { readonly pid: number; readonly began: number; readonly ended: number };

@@ -27,7 +27,7 @@ export function testFairness(lab: EffectsLab): void {
     expect(share).toBeLessThan(0.6);
   });
 
-  test("a chain does not wait behind another Workflow's thousands of longer tasks in the same queue, and kubectl shows the queue's statistics", async ({
+  test('a short chain does not wait behind thousands of slow tasks that another Workflow has sent to the same queue', async ({
     expect,
   }) => {
     const run = 'beside';

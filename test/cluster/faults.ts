@@ -8,7 +8,7 @@ const AT_ONCE = ['--grace-period=0', '--force'];
 
 /** Kills the leader of this namespace, which its other namespaces notice too. */
 export function testKilledOperator(lab: EffectsLab): void {
-  test("a replacement operator continues a running Workflow, every task runs exactly once, and a queue's `maxInFlight` is never exceeded", async ({
+  test('after the operator dies, its replacement finishes a running Workflow and runs no task twice', async ({
     expect,
   }) => {
     const run = 'operator-dies';

@@ -142,7 +142,7 @@ const forBoth = (run: (name: string, runtime: string) => Promise<unknown>) =>
   Promise.all(pools.map(([name, runtime]) => run(name, runtime)));
 
 describe('a worker pool whose pods get whole GPUs', () => {
-  test('lets tasks use the NVIDIA driver where GKE installs it, passes the documented GPU check, and shows its GPU utilization', async () => {
+  test('runs tasks with the NVIDIA driver that GKE installs, and reports its GPU utilization', async () => {
     await offer(1);
     const page = readFileSync(join(REPOSITORY, 'docs/operate/gpus-and-nodes.md'), 'utf8');
     const confirm = /^kubectl (wait .*)$/m.exec(page)?.[1] ?? '';

@@ -29,7 +29,7 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
     await lab.clear();
   });
 
-  test('large task results are stored in S3 and deleted with their Workflow, and fail the task in a queue that has no such storage', async ({
+  test('large task results are stored in S3, and are deleted together with their Workflow', async ({
     expect,
     onTestFinished,
   }) => {

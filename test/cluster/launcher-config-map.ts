@@ -18,7 +18,7 @@ async function podSizes(lab: EffectsLab, pool: string): Promise<number[]> {
 
 /** Needs the tasks of `createDeviceTasks`. */
 export function testLauncherConfigMap(lab: EffectsLab): void {
-  test('the manifest of a Celery worker pod is under 20 KB, and the pod can be replaced even after the ConfigMap with its startup code was deleted', async () => {
+  test('the manifest of a Celery worker pod is under 20 KB, and the ConfigMap with its startup code is recreated if deleted', async () => {
     const task = { task: 'look', args: [0], queue: 'small' };
     await lab.apply(queueOf('small'), celeryPoolOf('small', {}, { concurrency: 1 }));
     expect(await lab.run('small', task)).toMatchObject({ state: 'Succeeded' });
@@ -92,7 +92,7 @@ export function testLauncherUpgrade(lab: EffectsLab): void {
     }
   }
 
-  test("a busy Celery pod created by Arpeggio 0.5.0 survives the operator's upgrade, and is replaced by a pod with a smaller manifest once idle", async () => {
+  test('upgrading the operator does not interrupt a busy Celery pod that Arpeggio 0.5.0 created', async () => {
     await createDeviceTasks(lab);
     await withoutOperator(startBusyPoolOnRelease);
     const name = (await lab.podsOf('old'))[0]?.metadata.name ?? '';

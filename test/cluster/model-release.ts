@@ -12,7 +12,7 @@ const example = join(REPOSITORY, 'examples/model-release');
 
 /** Kills the leader of this namespace twice, which its other namespaces notice too. */
 export function testModelRelease(lab: EffectsLab): void {
-  test('the model-release example runs from zero pods, although the operator is killed during its loop and its wait', async ({
+  test('the model-release example succeeds although the operator is killed during the training loop and again while waiting for approval', async ({
     expect,
   }) => {
     const { cluster, kubectl } = lab.stage;

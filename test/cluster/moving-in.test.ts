@@ -162,7 +162,7 @@ test('the printed migration steps move workers from a Deployment with an HPA to 
   expect(begun.toSorted((one, other) => one - other)).toEqual([...Array(sent).keys()]);
 });
 
-test("`arpeggio can-stop` says that an old worker started by a script may stop only when a worker pool serves all of that worker's queues", async () => {
+test("`arpeggio can-stop` approves stopping an existing Celery Deployment only once a worker pool serves all of the Deployment's queues", async () => {
   const script = 'export SHOP_REDIS=${SHOP_REDIS%0}2; .venv/bin/python -m celery -A shop worker -Q mail -c 3';
   const env = [
     { name: 'SHOP_REDIS', value: `redis://:${PASSWORD}@redis.default.svc:6379/0` },

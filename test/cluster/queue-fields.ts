@@ -3,7 +3,7 @@ import { patiently, poolOf, queueOf, type EffectsLab } from './effects-lab.ts';
 
 /** The fields of a TaskQueue, each by its effect in real pods. */
 export function testQueueFields(lab: EffectsLab): void {
-  test("a paused queue starts no pod and is named in the waiting Workflow's status, and after resuming runs its tasks within `maxInFlight`", async ({
+  test('a paused queue starts no worker pod, and runs its tasks within `maxInFlight` once it is resumed', async ({
     expect,
   }) => {
     const run = 'one-by-one';

@@ -84,7 +84,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
   });
 
   describe('with one test running at a time', { concurrent: false }, () => {
-    test('a step whose task calls `replace()` waits for the replacement tasks, even beyond the timeout after which a silent task counts as lost', async ({
+    test('a step whose task calls `replace()` is not reported as lost, however long the replacement tasks run', async ({
       expect,
     }) => {
       const runs = await Promise.all(
@@ -229,7 +229,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       }
     });
 
-    test('a task that a cancel cannot stop still shows as Running, although another worker has stored REVOKED for it', async ({
+    test('a cancelled task that cannot be stopped still shows as Running, even though its stored state is REVOKED', async ({
       expect,
     }) => {
       const threads = await startLaunched({ ...options, podUid: 'pod-c', queues: ['own'], pool: 'threads' });

@@ -174,7 +174,7 @@ describe("asking workers on Redis through Celery's `inspect` commands which task
     worker.close();
   }
 
-  test('sends no command to the workers of an app that does not accept JSON, and reports `accept_content` as the likely reason for missing replies', async () => {
+  test('does not contact workers that reject JSON, and reports their `accept_content` setting as the likely reason for missing replies', async () => {
     const options = { client: client(), prefix: 'pickle:', db: 0, openSubscriber: () => client() };
     await options.client.zadd('pickle:arp:wire-formats', 0, JSON.stringify({ queues: ['q'], accept: ['pickle'] }));
     await options.client.zadd('pickle:arp:eta:revoked', Date.now(), 'unwanted', 0, 'expired');
@@ -204,7 +204,7 @@ describe("asking workers on Redis through Celery's `inspect` commands which task
     { separator: '\x06\x16', bindings: 1 },
     { separator: ':', bindings: 0 },
   ])(
-    "registers its reply queue in kombu's bindings, which older Arpeggio workers need, only if no app has a custom `sep` (bindings added: $bindings)",
+    "adds a kombu binding for its reply queue only if all workers use kombu's default `sep` (bindings added: $bindings)",
     async (row) => {
       const [own, prefix] = [client(), `bound${row.bindings}:`];
       await own.sadd(`${prefix}_kombu.binding.celery.pidbox`, ['', '', 'celery@a.celery.pidbox'].join(row.separator));

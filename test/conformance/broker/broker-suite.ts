@@ -254,7 +254,7 @@ export function brokerSuite(
       expect(Number((await consume(podUid, [queue])).incarnation.slice(podUid.length + 1))).toBe(5);
     });
 
-    test('a message that is requeued from a worker that was asked to stop does not have its count of worker crashes raised', async () => {
+    test('a message requeued by a graceful worker shutdown is not recorded as having crashed a worker', async () => {
       const { worker, broker, queue, podUid, consume } = await queueOf(1);
       await worker.claim(1);
       await broker.retire(podUid, 'Stopped');

@@ -137,7 +137,7 @@ describe("taking messages from Redis and tracking them in kombu's `unacked` keys
     expect(leases).toEqual([{ podUid: 'books-books4', slots: 2, busy: 2, room: 1, ...abilities }]);
   });
 
-  test("a worker's heartbeat restores its pod's counter of worker starts if Redis has lost it, and never lowers the counter", async () => {
+  test("a worker's heartbeat restores the count of its pod's worker starts if Redis has lost that count", async () => {
     const { own, consumer } = await worker('books8');
     const [podUid = '', number] = consumer.incarnation.split('.');
     const lease = new RedisLease(own, '', consumer.incarnation);
@@ -166,7 +166,7 @@ describe("taking messages from Redis and tracking them in kombu's `unacked` keys
     expect(await consumer.claim(1)).toHaveLength(1);
   });
 
-  test('a requeued message records how many tasks its worker was running when it died, even if the requeueing was interrupted', async () => {
+  test("a dead worker's messages are recorded as sharing the blame for the crash, even if requeueing them is interrupted and repeated", async () => {
     const { own, consumer } = await worker('books9');
     const text = '{"body": "e30=", "headers": {"id": "left"}, "properties": {}}';
     await own.lpush('books9', text, text);
@@ -184,7 +184,7 @@ describe("taking messages from Redis and tracking them in kombu's `unacked` keys
     expect(headers).toEqual([0, 1].map(() => expect.objectContaining({ arpeggio_deaths: [0, 0] }) as object));
   });
 
-  test('a crash is blamed on a task whose eta passed just after the worker took it, although Redis records that moment in whole seconds', async () => {
+  test("a worker's crash is blamed on its only task, even if the task's eta was a moment after the worker received it", async () => {
     const { own, consumer } = await worker('books10');
     await own.lpush('books10', '{"headers": {"id": "due", "eta": "1970-01-01T00:00:12.5Z"}, "properties": {}}');
     const [taken] = await consumer.claim(1);
@@ -237,7 +237,7 @@ describe('tasks at the front of a Redis list that must run alone because their l
     expect(idsOf(await first.claim(9))).toEqual(['a']);
   });
 
-  test('are skipped by busy workers only at intervals if the messages are large, so that reading past them does not block Redis', async () => {
+  test('make busy workers wait between fetches if their messages are large, so that skipping those messages does not overload Redis', async () => {
     const { first, second, third } = await busyWorkers('large', 4_000_000);
     expect(await first.claim(1, 1)).toEqual([]);
     let askedMs = 0;
@@ -341,7 +341,7 @@ describe('finishing a task in Redis (storing its result, sending follow-up messa
     { why: 'a result', key: 'celery-task-meta-odd', server: other },
     { why: 'a dead letter', key: 'arp:dead:left', server: redis },
   ])(
-    'on a separate result server, is delayed only for the affected task when the Redis key for $why has the wrong type',
+    "is delayed for only one task if that task's Redis key for $why has the wrong type, with results on a separate server",
     async ({ key, server }) => {
       const { own, consumer, store, left, isHeld } = await elsewhere();
       await server.client().hset(key, 'of', 'another type');

@@ -82,7 +82,7 @@ test('a new pod briefly stops taking tasks after its 5th and 15th task failure, 
   expect([pausedAfter, (await read()).ejections]).toEqual([[5, 15], undefined]);
 });
 
-test('a failing pod keeps taking tasks after five failures if it has completed that task before, or if its pool has no automatic rollback', async () => {
+test('a pod keeps taking tasks after five failures if the failing task has succeeded on it before, or if automatic rollback is off', async () => {
   const [working, other] = [await startPod('a', 'ml:gpu', true), await startPod('b', 'ml:cpu')];
   await working.succeed();
   expect([await working.failTimes(5), await other.failTimes(5)]).toEqual(['Serve', 'Serve']);
@@ -94,7 +94,7 @@ test.each([
   { taskMs: 1_000, isFatal: true, failures: 3 },
   { taskMs: 30_000, isFatal: true, failures: 5 },
 ])(
-  'a broken pod is taken out of service early enough to fail only $failures of 1,000 tasks of $taskMs ms (fatal error: $isFatal)',
+  'a broken pod is taken out of service so early that only $failures of 1,000 tasks fail (task duration: $taskMs ms, fatal error: $isFatal)',
   async (row) => {
     const pair = await startPair();
     await pair.healthy.setBusy();
@@ -114,7 +114,7 @@ test.each([
   },
 );
 
-test('a pod taken out of service for failing tasks counts as healthy again only after a successful task that started after its removal', async () => {
+test('a pod that was taken out of service for failing tasks is healthy again only once a newly started task succeeds', async () => {
   const { broken } = await startPair();
   await broken.failSix();
   nowMs += 15_000;
@@ -192,7 +192,7 @@ test.each([
 });
 
 test.each(['has a free slot', 'completes the task', 'could take many skipped calls'] as const)(
-  "a pod that keeps failing one task sets calls of that task aside, and hands them back when the pool's other pod %s",
+  "a pod that keeps failing one kind of task leaves those tasks to the pool's other pod, if the other pod %s",
   async (how) => {
     const { broken, healthy } = await startPair();
     await healthy.setBusy();
@@ -210,7 +210,7 @@ test.each(['has a free slot', 'completes the task', 'could take many skipped cal
   },
 );
 
-test('a pod that already skips one failing task takes no tasks at all once it keeps failing a second task', async () => {
+test('a pod that keeps failing two different kinds of task stops taking any tasks', async () => {
   const { broken, healthy } = await startPair();
   await healthy.setBusy();
   await broken.failSix();
@@ -218,7 +218,7 @@ test('a pod that already skips one failing task takes no tasks at all once it ke
   expect([await failOther(), await failOther(), await failOther()]).toEqual(['Skip:score', 'Skip:score', 'Wait']);
 });
 
-test('a pod that recovers after briefly taking no tasks must fail four times as many tasks in a row before it stops taking tasks again', async () => {
+test('after a pod recovers from a series of task failures, only a series four times as long stops it from taking tasks again', async () => {
   const { broken } = await startPair();
   for (const streak of [3, 12, 48]) {
     expect([await broken.failTimes(streak - 1), await broken.fail()]).toEqual(['Serve', 'Pause']);
@@ -227,7 +227,7 @@ test('a pod that recovers after briefly taking no tasks must fail four times as 
   }
 });
 
-test('a failing pod that is chosen for scale-down while out of service still takes no tasks when its time out of service ends', async () => {
+test('a pod taken out of service for failing tasks does not return to service if it has been chosen for scale-down meanwhile', async () => {
   const { broken } = await startPair();
   await broken.failSix();
   await client.set('p:arp:rest:a', '1');
@@ -261,7 +261,7 @@ test('a worker is restarted if it still fails after a period out of service, whi
   expect((await startPod('a')).first).toBe('SlowStart');
 });
 
-test("a worker is not restarted when calls that it failed during one tenant's long outage finally succeed on another pod", async () => {
+test('a worker is not restarted if its failed tasks succeed on another pod only much later, as after an external outage', async () => {
   const { broken, healthy } = await startPair();
   await broken.failSix();
   nowMs += 15_000;
@@ -271,7 +271,7 @@ test("a worker is not restarted when calls that it failed during one tenant's lo
   expect(await broken.report()).toBe('Wait');
 });
 
-test('when all pods of a pool fail their tasks, none is taken out of service, and a single broken pod is still detected quickly afterwards', async () => {
+test('no pod is taken out of service for failing tasks while all pods of its pool are failing', async () => {
   const { broken, healthy } = await startPair();
   for (let at = 0; at < 100; at += 1) expect([await broken.fail(), await healthy.fail()]).toEqual(['Serve', 'Serve']);
   expect([await healthy.succeed('call'), await broken.succeed()]).toEqual(['Serve', 'Serve']);
@@ -297,7 +297,7 @@ test.each([0.3, 0.7])(
   },
 );
 
-test("a fatal task error restarts the worker of a pool's only pod each time, and does not keep the pod out of service", async () => {
+test('the only worker of a pool is restarted after each fatal task error, and then takes tasks again', async () => {
   let pod = await startPod('a');
   for (let at = 0; at < 3; at += 1) {
     expect(await pod.fail('call', true)).toBe('Restart');

@@ -63,7 +63,7 @@ test.each([...queueKeys('q7'), 'arp:lines:q7$texts', 'unacked', `unacked:${bookO
   },
 );
 
-test('an idle worker does not poll every list and schedule, and still finds any message', async () => {
+test('an idle worker polls its queues with few Redis commands, and still finds a new message', async () => {
   const [client, results] = [open(), { db: 0, prefix: '', expiresSeconds: 60 }];
   const own = queues.slice(0, 4);
   const options = { client, openBlocking: open, db: 0, prefix: '', queues: own, podUid: 'a', results };

@@ -82,7 +82,7 @@ test("a burst of messages wakes all idle workers without polling, including thos
   expect(await client.llen('p:q')).toBe(1);
 });
 
-test("when all idle workers that block on a queue's Redis lists die, the other idle workers find the next message by polling and later replace them", async () => {
+test('when the workers that do blocking reads on a Redis queue die, other idle workers find the next message by polling', async () => {
   const { client, seen, workers, stop, untilBlocked, watchersKey } = await lab(7);
   await client.multi().del(watchersKey).sadd(watchersKey, 'a', 'b', 'c', 'd').exec();
   workers.slice(0, 4).forEach(stop);
@@ -118,7 +118,7 @@ test("a worker that gets a task stops blocking on the queue's Redis lists, so th
   expect(await client.smembers(watchersKey)).toEqual(['other']);
 });
 
-test('an idle worker starts blocking on the Redis list of a priority once another worker has taken a message from that list', async () => {
+test('an idle worker also waits on the Redis list of a non-default priority once a message has been taken from that list', async () => {
   const { client, seen, workers, untilBlocked } = await lab(2);
   await client.lpush(`p:${priorityList}`, '{}');
   expect(await workers[0]!.claim(1)).toHaveLength(1);
@@ -129,7 +129,7 @@ test('an idle worker starts blocking on the Redis list of a priority once anothe
   await until(() => seen.taken === 2);
 });
 
-test('an idle worker that blocks on a queue notices at its next poll that the Redis list of another priority is in use', async () => {
+test('an idle worker starts waiting on a newly used Redis priority list at its next poll', async () => {
   const { client, seen, untilBlocked } = await lab(1);
   await client.set(`p:arp:used:${priorityList}`, '');
   vi.advanceTimersByTime(250);
@@ -140,7 +140,7 @@ test('an idle worker that blocks on a queue notices at its next poll that the Re
   expect(seen.claims).toBe(1);
 });
 
-test("all idle workers block on the queue's lists if their Redis account may not read which workers already do so", async () => {
+test('idle workers still receive messages if their Redis account may not read the set of waiting workers', async () => {
   const { client, seen } = await lab(6);
   await client.call('ACL', 'SETUSER', 'default', '-smembers', '-srem', '-mget');
   onTestFinished(async () => {

@@ -60,7 +60,7 @@ describe('with very many workers or messages, a single Redis call', () => {
     { runtime: 'Celery', pods: 150, slots: 100 },
     { runtime: 'TypeScript', pods: 2_000, slots: 2 },
   ] as const)(
-    'does bounded work when the operator reads $pods $runtime pods that are marked for scale-down and run $slots tasks each',
+    'does bounded work when the operator reads the state of $pods $runtime pods that run $slots tasks each',
     async (fleet) => {
       const podUids = await seedBusyFleet(admin, { ...fleet, bodyBytes: 10 });
       const { broker, read, most } = await observedBroker();
@@ -137,7 +137,7 @@ describe('with very many workers or messages, a single Redis call', () => {
     expect(most.bytes).toBeLessThan(1_500_000);
   });
 
-  test('does bounded work to check a RabbitMQ redelivery, and still finds that a worker of an older version holds the message', async () => {
+  test('does bounded work to find out whether any worker already holds a message that RabbitMQ has redelivered', async () => {
     await seedBusyFleet(admin, { runtime: 'Celery', pods: 2_000, slots: 1, bodyBytes: 10 });
     await admin.multi().hset('arp:books', 'older', '{}').hset('unacked:older', 'held.0', '[]').exec();
     const { client, most } = await observedBroker();
@@ -188,7 +188,7 @@ describe('counting queued and running tasks over several Redis calls, while mess
     expect(demandOf(reading)).toBe(1);
   });
 
-  test('does not miss a message that moves to an already counted pod, and omits the message from a later count once it is gone', async () => {
+  test('does not miss a message that moves to a pod whose messages were already counted', async () => {
     await claim(last);
     const reading = await readWhile(first, async () => {
       await claim(first);

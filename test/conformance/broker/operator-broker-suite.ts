@@ -139,7 +139,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect([broker.traits, await broker.findFailure()]).toEqual([traits, undefined]);
   });
 
-  test("the operator's broker client has a `prepare` method for creating queues only if the broker needs queues to be declared", async () => {
+  test("the operator's broker client can create a missing queue on a broker that requires queues to be declared", async () => {
     const { broker } = await open();
     const count = async () => (await broker.readDepths({ queues: ['unmade'], podUids: [] })).waiting.get('unmade');
     expect(await count()).toBe(broker.prepare === undefined ? 0 : undefined);
@@ -168,7 +168,7 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
     expect(servedElsewhere).toEqual(new Set(['größe 1']));
   });
 
-  test("the operator's broker client reads back queue limits, the pods that must take no more tasks, and workers' heartbeat keys", async () => {
+  test("the operator's broker client reads from Redis the queues' limits, which pods are cordoned, and which workers are alive", async () => {
     const { broker, client, keys, queue } = await queueOf();
     const read = () => broker.readDepths({ queues: [queue], podUids: ['pod'] });
     await broker.records.setRules(new Map([[queue, { maxInFlight: 2 }]]));

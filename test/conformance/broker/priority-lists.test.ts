@@ -108,7 +108,7 @@ test.each([
   { pools: [], left: 0 },
   { pools: [{ metadata: {}, spec: { queues: ['gpu'] } }], left: 1 },
 ])(
-  'the operator moves messages from a Redis priority list that no worker reads to one that workers read, unless a worker pool serves the queue ($left left)',
+  'the operator moves messages out of a Redis priority list that no worker reads, unless a worker pool serves the queue (messages left: $left)',
   async ({ pools, left }) => {
     const own = client();
     const queueName = `stalled${left}`;
@@ -141,7 +141,7 @@ test.each([
   },
 );
 
-test("a queue's Redis priority lists are named as its workers most recently reported, unless the connection Secret specifies the names", async () => {
+test("the names of a queue's Redis priority lists follow the `sep` and `priority_steps` that its workers last reported", async () => {
   const options = { client: client(), prefix: 'reported:' };
   const report = (at: number, separator: string, steps: number[]) =>
     options.client.zadd('reported:arp:wire-formats', at, JSON.stringify({ queues: ['q'], separator, steps }));

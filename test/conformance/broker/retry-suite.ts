@@ -43,7 +43,7 @@ export function retrySuite(client: () => Redis): void {
     ['REVOKED', 'REVOKED'],
     ['STARTED', 'RETRY'],
   ])(
-    'after a task in state %s fails and its Workflow may still retry it, the Celery client sees the state %s',
+    'when a task in state %s fails but its Workflow may still retry it, the Celery client sees the state %s',
     async (before, after) => {
       const [id, stepId] = [`late-${before}`, `step-${before}`];
       const { results, status, consume } = lab(id);

@@ -74,7 +74,7 @@ async function openLab(redis: RedisFixture, url: string) {
 export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, url: () => string): void {
   const lab = () => openLab(redis, url());
 
-  test('the store for delayed messages can sample the etas of queued messages without removing any message from the queue', async () => {
+  test('reading the etas of a sample of queued messages removes no message from the queue', async () => {
     const { queue, broker, send, claim } = await lab();
     expect(await broker.schedule.sampleEtas(queue)).toEqual([]);
     await redis
@@ -141,7 +141,7 @@ export function scheduleSuite(name: 'Redis' | 'RabbitMQ', redis: RedisFixture, u
     expect(await keysLeft()).toEqual([]);
   });
 
-  test('the store for delayed messages returns a revoked message to its queue at once, flagged as revoked, and refuses an already revoked message', async () => {
+  test('a revoked message that is waiting for its eta is delivered to a worker at once, flagged to be discarded', async () => {
     const { broker, claim, later, releaseUntil } = await lab();
     await later('ab');
     await later('a');

@@ -100,7 +100,7 @@ describe.each(['TypeScript', 'Celery'])('a %s worker on a Redis broker', (runtim
     expect((await take()).map(({ isWithdrawn }) => isWithdrawn)).toEqual([true, true]);
   });
 
-  test('receives a revoked `unique` call for discarding at once, while an equal call that is not revoked keeps waiting for its `debounce`', async () => {
+  test("gets a revoked `unique` call at once in order to discard it, without waiting for the call's `debounce` delay", async () => {
     const { send, tend, take, revoke } = await lab({ unique: [{ task: 'work', keep: 'Last', debounce: '1h' }] });
     await send(['a', 'b', 'c'].map((id) => call(id)));
     expect(await tend()).toMatchObject({ parked: 3, startable: 0 });
@@ -139,7 +139,7 @@ describe.each(['TypeScript', 'Celery'])('a %s worker on a Redis broker', (runtim
     expect(await take()).toEqual([]);
   });
 
-  test('discards revoked messages at the front of a rate-limited queue without `perKey` or `unique`, unless the queue is paused', async () => {
+  test('discards revoked messages at the front of a rate-limited queue without waiting for the rate limit, unless the queue is paused', async () => {
     const { send, take, revoke, setRules } = await lab({ rateLimit: '1/h' });
     await send([call('a'), call('b'), call('c', '[]', '{}', expired), call('d')]);
     expect(idsOf(await take())).toBe('a');
@@ -160,7 +160,7 @@ describe.each(['TypeScript', 'Celery'])('a %s worker on a Redis broker', (runtim
     ['plain', {}],
     ['keyed', { perKey: { key } }],
   ])(
-    'runs a revoked task id again in a %s queue, once the revoked message is discarded and the queue has been idle',
+    'runs a new message with a previously revoked task id in a %s queue, after the revoked message was discarded',
     async (_kind, rules) => {
       const { send, tend, take, revoke, expire, pass, client } = await lab(rules);
       await send([ofTenant('a')]);
@@ -196,7 +196,7 @@ describe.each(['TypeScript', 'Celery'])('a %s worker on a Redis broker', (runtim
     { hours: 167, activity: 'Backlog', taken: 'a!' },
     { hours: 169, activity: 'Backlog', taken: 'a' },
   ] as const)(
-    'forgets a revoke within four hours, or a week if the queue has a backlog (after $hours hours, queue $activity: $taken, where ! means revoked)',
+    'forgets a revoke within four hours, or a week if the queue has a backlog (after $hours hours, queue state $activity, delivers $taken)',
     async ({ hours, activity, taken }) => {
       const { send, take, revoke, expire, pass } = await lab();
       await revoke('a');
@@ -233,7 +233,7 @@ const scheduledUnique: Rules = { unique: [{ task: 'work', includeScheduled: true
 const farEta = { eta: '2100-01-01T00:00:00Z' };
 
 describe('a day after a revoke, in a queue that is never idle', () => {
-  test('the revoked task id can run again, although another call has been waiting under `unique` the whole time', async () => {
+  test('the revoked task id can run again, even if an unrelated `unique` call has been waiting the whole day', async () => {
     const { send, tend, take, revoke, pass, expire } = await openWithWorker(scheduledUnique);
     await send([call('loop', '[1]', '{}', farEta)]);
     await tend();
@@ -244,7 +244,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('nightly');
   });
 
-  test('a revoked message that still waits in a per-key queue is discarded, even if it was moved there after the revoke', async () => {
+  test('a revoked message that is still waiting under `perKey` is discarded', async () => {
     const { send, tend, take, revoke, pass, expire } = await openWithWorker({ perKey: { key } });
     await send([ofTenant('a1')]);
     await revoke('a1');
@@ -256,7 +256,7 @@ describe('a day after a revoke, in a queue that is never idle', () => {
     expect(await take()).toBe('a1!');
   });
 
-  test('a revoke by stamped header still applies until the older messages have left the per-key queues', async () => {
+  test('a revoke by stamped header still applies to an old message waiting under `perKey`, and ends once that message is delivered', async () => {
     const { send, tend, take, revokeStamps, pass, expire } = await openWithWorker({ perKey: { key } });
     await send([ofTenant('a1', stamped('spring'))], 6);
     await tend();
@@ -341,7 +341,7 @@ describe('the `revoke_unique` remote control command', () => {
     expect(shown([merged!, named!])).toBe('a b!');
   });
 
-  test('also discards the queued tasks that the call has replaced itself with, which have other task ids', async () => {
+  test('also discards the queued tasks that the revoked call started with `replace()`', async () => {
     const { send, take, revokeUnique, worker, client } = await openWithWorker({ unique: [{ task: 'work' }] });
     await send([call('a')]);
     const first = await worker('other');

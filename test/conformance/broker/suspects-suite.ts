@@ -66,7 +66,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect((await next.claim(9)).map(seen)).toEqual([{ id: 'c', deaths: 0, atOnce: undefined }]);
     });
 
-    test('are cleared once one of them crashes a worker while running alone, and only that task is blamed for the crash', async () => {
+    test('run normally again once one of them has crashed a worker while running alone', async () => {
       const { broker, worker, dieWith } = await lab();
       await dieWith('bad', 'good', 'well');
       expect(ids(await (await worker('alone')).claim(9))).toEqual(['bad']);
@@ -84,7 +84,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect((await (await worker()).claim(9)).map(seen)).toEqual([{ id: 'bad', deaths: 1, atOnce: 1 }]);
     });
 
-    test('go to an idle worker at once, and make at most one busy worker stop taking messages in order to run one of them alone', async () => {
+    test('are rerun alone by an idle worker, while at most one busy worker stops taking messages to make room', async () => {
       const { send, worker, dieWith } = await lab();
       await send('x');
       await send('y');
@@ -101,7 +101,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await other.claim(9, 3))).toEqual(['e']);
     });
 
-    test('run before higher-priority messages on a worker that has stopped taking messages in order to run one of them alone', async () => {
+    test('are rerun before newer messages of a higher priority', async () => {
       const { send, worker, broker } = await lab();
       await send('a', { priority: 9 });
       await send('b', { priority: 9 });
@@ -128,7 +128,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(waits!.text).toBe(before[1]!.text);
     });
 
-    test('stay suspected when the worker that runs one of them is asked to stop', async () => {
+    test('must still run alone after a graceful worker shutdown has interrupted their rerun', async () => {
       const { worker, dieWith, broker } = await lab();
       await dieWith('a', 'b');
       await (await worker('scaled in')).claim(9);
@@ -140,7 +140,7 @@ export function suspectsSuite(name: string, open: () => Promise<WithTakers>): vo
       expect(ids(await next.claim(9))).toEqual(['b']);
     });
 
-    test('stay suspected when they are sent to the back of their queue', async () => {
+    test('must still run alone after they are sent to the back of their queue', async () => {
       const { worker, dieWith } = await lab();
       await dieWith('a', 'b');
       const next = await worker();

@@ -52,7 +52,7 @@ test('workers poll a queue with a high rate limit rarely, and then take as many 
 });
 
 test.each(['before', 'while'])(
-  "a worker blocked by a queue's `maxInFlight` is woken by the end of its own task, which comes %s it waits for messages",
+  'a worker blocked by `maxInFlight` wakes up if its own task ends %s it waits for the next message',
   async (when) => {
     const { broker, worker, fill } = lab();
     await broker.setRules(new Map([['q', { maxInFlight: 1 }]]));

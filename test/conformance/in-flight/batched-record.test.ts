@@ -77,12 +77,12 @@ describe.each<[string, () => Promise<unknown>, string, string?]>([
 ])(
   'a Celery worker on RabbitMQ that batches its Redis writes does not start a task that is blocked by %s',
   (_what, store, verdict, text = two) => {
-    test("if the block existed before the worker's first message", async () => {
+    test('if the task was already blocked before the worker received its first message', async () => {
       await store();
       expect(await worker.take(text)).toBe(verdict);
     });
 
-    test('once the worker has written its next batch, if the block began while the worker was busy', async () => {
+    test("if the task was blocked while the worker was busy, but before the worker's latest batch of writes", async () => {
       await renewPermit();
       await store();
       await renewPermit();
@@ -102,7 +102,7 @@ test.each([{ maxInFlight: 1 }, { everyMs: 600_000 }])(
   },
 );
 
-test('a Celery worker does not run a RabbitMQ redelivery of a task that is running elsewhere, although it starts new messages without asking Redis', async () => {
+test('a Celery worker that batches its Redis writes does not run a RabbitMQ redelivery of a task that is running elsewhere', async () => {
   await other.take(one);
   await renewPermit();
   expect(await worker.take(one, 'Again')).toBe('Copy');
@@ -126,7 +126,7 @@ test('a message requeued to RabbitMQ still runs, although an earlier identical m
   expect(await other.take(one, 'Again')).toBe('Run');
 });
 
-test("a running task's whole message is saved in Redis when the worker acknowledges it to RabbitMQ early, even before the worker's next batched write", async () => {
+test("when a Celery worker acknowledges a still running task to RabbitMQ, the task's message is saved in Redis immediately", async () => {
   await worker.take(one);
   await worker.release(one);
   expect(await client.hgetall(worker.book)).toEqual({ 'one.0!': expect.stringContaining('"task": "demo"') as string });

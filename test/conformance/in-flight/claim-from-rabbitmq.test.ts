@@ -120,7 +120,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect([await first.take(one), await second.take(message('one', {}, '[1]'))]).toEqual(['Run', 'Run']);
     });
 
-    test('an identical message that is sent twice runs concurrently only if the second worker is Celery, which normally allows that', async () => {
+    test('a message that is sent twice runs on both workers at once only if the second worker is a Celery worker', async () => {
       await first.take(one);
       expect(await second.take(one)).toBe(b === 'Celery' ? 'Run' : 'Copy');
     });
@@ -134,14 +134,14 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect(await second.take(one, 'Again')).toBe('Run');
     });
 
-    test('a message does not run once its redelivered copy has, but a new call with its id does', async () => {
+    test('the original message does not run after its redelivered copy has run, but a new call with the same task id does', async () => {
       await first.take(one, 'Again');
       expect(await second.take(one, 'Overtaken')).toBe(b === 'Celery' ? 'Ended' : 'Copy');
       await first.finish(one, 10);
       expect([await second.take(one, 'Overtaken'), await second.take(one)]).toEqual(['Ended', 'Run']);
     });
 
-    test('a message that a worker requeued is dropped if a redelivered copy of it has finished, even after Redis has forgotten that copy', async () => {
+    test("a requeued message is dropped if its redelivered copy has finished, even after Redis's record of that copy is gone", async () => {
       await first.take(one, 'Again');
       await first.finish(one, 10);
       await client.del('arp:done', ...(await client.keys('arp:call:*')));
@@ -165,7 +165,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
       expect(await second.take(one, 'Again')).toBe('Run');
     });
 
-    test('the message of a worker presumed dead runs on the second worker, and stays assigned to the second worker when the first one finishes after all', async () => {
+    test("if the first worker is wrongly presumed dead, its task runs on the second worker, and the first worker's late finish changes nothing", async () => {
       await first.take(one);
       await broker.retire(first.podUid, 'Stopped');
       expect(await second.take(one, 'Again')).toBe('Run');
@@ -247,7 +247,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect(await client.keys(keys.lost('*'))).toEqual([]);
   });
 
-  test('makes Redis remember a finished task for longer when the worker holds a redelivered copy of that task', async () => {
+  test('extends how long Redis remembers a finished task if the worker has received a redelivered copy of that task', async () => {
     const holder = await open('Celery');
     await holder.take(one);
     await worker.take(one, 'Again');
@@ -296,7 +296,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
       return isReleasedFirst ? [released, worker] : [worker, released];
     }
 
-    test('does not run a redelivered copy while the original is running or afterwards, and neither does the older worker', async () => {
+    test('runs no task twice when RabbitMQ redelivers the message from one of the two workers to the other', async () => {
       const [first, second] = await both();
       await first.take(one);
       expect(await second.take(one, 'Again')).toBe(besideHolder[runtime]);
@@ -304,7 +304,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
       expect(await second.take(one, 'Again')).toBe('Ended');
     });
 
-    test('cooperates with the older worker: a message that one hands back unfinished runs on the other', async () => {
+    test('shares work with that worker, so that a task which one of the two requeues unfinished runs on the other', async () => {
       const [first, second] = await both();
       await first.take(one);
       await first.finish(one, 0);
@@ -322,7 +322,7 @@ describe('a Celery worker on RabbitMQ, which tracks its running tasks in Redis,'
     ['runs a task again', {}, marked],
     ['does not repeat a task without a result', { ignore_result: true }, []],
   ])(
-    "stops counting a finished task against `maxInFlight`, and %s, after a Redis failover has lost the record of the task's end",
+    "frees a finished task's `maxInFlight` slot and %s, if a Redis failover loses the record that the task ended",
     async (_what, headers, sent) => {
       const [worker, text] = [await open('Celery'), message('one', headers)];
       await broker.setRules(new Map([[queue, { maxInFlight: 1 }]]));

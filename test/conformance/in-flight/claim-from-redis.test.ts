@@ -205,7 +205,7 @@ describe.each(runtimes)('a %s worker that takes messages from Redis', (runtime) 
     expect(await client.hlen(worker.book)).toBe(3);
   });
 
-  test('takes no message with a request that reaches Redis after the worker has timed out', async () => {
+  test('loses no message to a timed-out fetch request that reaches Redis late', async () => {
     const { client, link, send, worker } = await lab();
     const request = link.hold('request', (data) => data.includes('"atWork"'));
     const lost = worker.claim(2);

@@ -77,7 +77,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
     );
 
     test.each([queue, 'audit'])(
-      'a redelivered message runs again in neither queue when the copy in the queue %s finishes first',
+      "neither queue's copy runs a second time when it is redelivered (the copy in the queue %s finishes first)",
       async (early) => {
         const third = await open(a);
         await first.take(order);
@@ -137,7 +137,7 @@ describe.each(runtimes)('a %s worker, with a task that is routed to two queues,'
     },
   );
 
-  test("does not run a redelivery of the copy that a worker of Arpeggio 0.8.0 is running, but runs the other queue's copy", async () => {
+  test("does not run a redelivered message that an Arpeggio 0.8.0 worker is already running, but runs the other queue's copy", async () => {
     const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
     await older.take(order);
     expect([await worker.take(order, 'Again'), await worker.take(order, 'Again', 'audit')]).toEqual(['Held', 'Run']);

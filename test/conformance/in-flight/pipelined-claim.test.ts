@@ -88,7 +88,7 @@ test('a worker that cannot store a result requeues the message that it has prefe
   expect(requeued()).toBe(1);
 });
 
-test("a worker with one task asks for the chain's next message before Redis has confirmed the finished task's result and acknowledgement", async () => {
+test("a worker asks for its next message without waiting for Redis to confirm that the previous task's result is stored", async () => {
   const consumer = await openConsumer(3);
   await server.brokerKeys(3).lpop('q');
   const [first] = await consumer.claim(2);

@@ -98,7 +98,7 @@ describe('deduplication (`unique`) of calls with custom message headers', () => 
 
   const ordered = { perKey: { key: 'task', maxInFlight: 1, strictOrder: true } };
   test.each([{}, ordered])(
-    'reports a header that differs in every call and so prevents merging, until a call is merged (queue settings: %j)',
+    'reports a header whose value differs in every call and therefore prevents deduplication (queue settings: %j)',
     async (rules) => {
       const { send, tend } = await lab({ ...rules, unique: [{ task: 'work' }] });
       await send([1, 2, 3, 4].map((sent) => withHeaders(`m${sent}`, { app: 'shop', sent })));
@@ -139,7 +139,7 @@ describe('deduplication (`unique`) with `includeScheduled`, which also merges ca
     ['its own eta', {}, { eta: inMs(HOUR_MS) }, []],
     ['no eta of the withdrawn call', { eta: inMs(HOUR_MS) }, {}, ['two']],
   ])(
-    "honours only a duplicate's own eta once the first call is cancelled: the duplicate waits for %s",
+    'runs a duplicate according to its own eta once the first call is cancelled: the duplicate waits for %s',
     async (_name, one, two, runs) => {
       const { send, tend, lines, drain } = await lab({ unique: [rule] });
       await send([withHeaders('one', one), withHeaders('two', two)]);
@@ -160,7 +160,7 @@ describe('deduplication (`unique`) with `includeScheduled`, which also merges ca
     expect([await drain(), await tend()]).toMatchObject([[], { parked: 3, merged: 2, startable: 0 }]);
   });
 
-  test('makes no call wait for the eta of an equal call that was already revoked on arrival', async () => {
+  test('does not delay a call until the eta of an equal call that is revoked', async () => {
     const { send, claim, client } = await lab({ unique: [rule] });
     await client.zadd(new BrokerKeys('').revoked, Date.now(), 'revoked');
     await send([withHeaders('revoked', { eta: inMs(HOUR_MS) }), withHeaders('next', {})]);
@@ -264,7 +264,7 @@ describe('`perKey.strictOrder`, which runs the tasks of one key in the order sen
     [{ strictOrder: true }, ['a1', 'a2', 'a3']],
     [{}, ['a2', 'a3', 'a1']],
   ])(
-    'a retried task (a1) runs before later tasks of its key only if the option is on: with %j, the order is %j',
+    'a retried task (a1) keeps its place ahead of later tasks with the same key only under `strictOrder`: %j gives the order %j',
     async (option, order) => {
       const { send, claim, release, drain } = await lab({ perKey: { ...perKey, ...option } });
       await send(['a1', 'a2', 'a3'].map((id) => ofTenant(id)));
@@ -285,7 +285,7 @@ describe('`perKey.strictOrder`, which runs the tasks of one key in the order sen
     expect(await drain()).toEqual(['a1', 'a2', 'a4']);
   });
 
-  test('when a task has replaced itself and the replacement is retried, no later task with the same key overtakes the retry', async () => {
+  test('a later task with the same key does not overtake the retry of a task that was started with `replace()`', async () => {
     const { send, claim, release, drain, client } = await lab({ perKey: { ...perKey, strictOrder: true } });
     await send([ofTenant('a1')]);
     const first = await claim();

@@ -55,7 +55,7 @@ describe('a queue with `perKey` or `unique` that has no backlog', () => {
     expect((await callsOf(client)) / (10 * batch)).toBeLessThanOrEqual(maxCommands);
   });
 
-  test('records several finished `unique` calls in one batch, and sends Redis a result only for calls that have duplicates', async () => {
+  test('writes the result of a finished `unique` call to Redis for sharing only if duplicates are waiting for that result', async () => {
     const { client, send, worker, lines, tend } = await openLab(() => redis.client(), { unique });
     const consumer = await worker();
     await send(['a1', 'b1', 'c1'].map((id) => ofTenant(id)));
@@ -239,7 +239,7 @@ async function storedIn(client: Redis): Promise<unknown> {
   return reading.hmget(`${base}state`, 'bytes', 'lined', 'merged', 'keyed', 'missingKey').llen('jobs').exec();
 }
 
-test(`with \`perKey\` or \`unique\`, a mix of current and 0.6.0 workers gets the same messages as 0.6.0 workers alone, in ${sequences} random sequences`, async () => {
+test(`mixing current and Arpeggio 0.6.0 workers does not change which messages a \`perKey\` or \`unique\` queue delivers, in ${sequences} random scenarios`, async () => {
   const clients = [redis.client(), redis.client()] as const;
   await clients[1].select(1);
   for (let seed = 1; seed <= sequences; seed += 1) {

@@ -142,7 +142,7 @@ describe.each(['TypeScript', 'Celery'])('a queue with `perKey` or `unique`, serv
     expect([idsOf(merged), headerOf(merged[0], mergedHeader)]).toEqual(['a2', 'done']);
   });
 
-  test('workers still empty the queue while Redis is out of memory, even if the limits of another, empty queue have changed', async () => {
+  test('workers keep taking messages while Redis is out of memory', async () => {
     const { send, taker, lines, client, broker } = await lab({ ...mutex, unique });
     const idle = (maxInFlight: number) => ({ byKey: { key: ['task'], maxInFlight, unique: {}, parkedBytes: 1 } });
     await broker.setRules(new Map([['idle', idle(1)]]));

@@ -38,7 +38,7 @@ describe('in a queue with `unique`, which merges equal calls, an outdated call n
   );
 
   test.each(['runs', 'is parked again'])(
-    "if the queue's `unique` rules are edited while the first call %s",
+    "if the queue's `unique` rules are edited while the first of the equal calls %s",
     async (where) => {
       const { lines, one, survivor, taken, setRules, tend } = await running({ unique: [last] }, ['v1', 'v2', 'v3']);
       if (where !== 'runs') await one.requeue(taken);
@@ -70,7 +70,7 @@ test('all messages with the same task id are found and removed from the per-key 
 describe('the token that a message took from a `perKey` rate limit', () => {
   const hourly = { perKey: { key: 'task', rateLimit: '1/h' } };
 
-  test('is given back when a worker requeues the message unstarted, but not when the worker later stops while holding the message', async () => {
+  test("is refunded when a worker requeues the message unstarted, but not when a worker's pod stops while holding the message", async () => {
     const { one, taken, broker, worker } = await running(hourly, ['m1', 'm2']);
     await requeue(taken, { consumer: one, lease: { released: () => undefined } } as unknown as WorkerPorts);
     expect(idsOf(await one.claim(9))).toBe('m1');
@@ -83,7 +83,7 @@ describe('the token that a message took from a `perKey` rate limit', () => {
     ['stays used by a task that requeues itself', (text, tag) => markYielded(markRequeued(text)!, tag), ''],
     ['stays used by a task whose id is sent again', (text) => text, ''],
   ] satisfies [string, typeof markYielded, string][])(
-    'is given back only if the task did not run: it %s',
+    'is refunded only if the task did not run: the token %s',
     async (_name, mark, next) => {
       const { one, taken } = await running(hourly, ['m1', 'm2']);
       const { text, tag } = taken[0]!;
@@ -104,7 +104,7 @@ describe('in a queue with `unique`, one Redis script call does a bounded amount 
     expect(idsOf(await one.claim(9))).toBe('stays');
   });
 
-  test('when `unique` is removed after many duplicates were cancelled, and no result is lost and no Redis key is left', async () => {
+  test('when `unique` is turned off after thousands of duplicates were cancelled', async () => {
     const { lines, one, survivor, tend, setRules, client } = await running({ unique: [first] }, ids(3_000));
     await lines.endPrimary({ ...survivor, outcome: () => 'done' });
     await lines.withdraw('jobs', ids(3_000).toSpliced(1_500, 1));

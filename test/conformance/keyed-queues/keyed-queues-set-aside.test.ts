@@ -17,7 +17,7 @@ async function withAside(rules: Rules, ids: string, aside: string) {
   return { ...lab, setAside, one: await lab.worker() };
 }
 
-test('suspended messages in a `perKey` queue do not count for scaling up, can still be found, and get their old positions back when resumed', async () => {
+test('suspended messages in a `perKey` queue are not delivered, and get their old positions back when they are resumed', async () => {
   const { tend, broker, one, setAside } = await withAside({ perKey }, 'a1 a2 a3 a4 b1', 'a1 a3 b1 gone');
   expect(await tend()).toMatchObject({ parked: 5, startable: 2 });
   expect(await broker.find('jobs', new Set(['a1']))).toEqual(new Set(['a1']));

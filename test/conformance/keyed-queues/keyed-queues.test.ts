@@ -93,7 +93,7 @@ describe('a queue with `perKey`, which groups its messages by a key such as the 
     ['[]', '{}', 'one two'],
     ['7', '"7"', 'one'],
   ])(
-    'compares keys exactly: with one task allowed per key, of two messages with the keys %s and %s it starts those named "%s"',
+    'applies a per-key limit of one only to equal keys: of messages with the keys %s and %s, it starts "%s"',
     async (one, two, runs) => {
       for (const path of [key, 'headers.tenant']) {
         await redis.client().flushall();
@@ -106,7 +106,7 @@ describe('a queue with `perKey`, which groups its messages by a key such as the 
     },
   );
 
-  test('sorts only a few large messages into per-key queues in one Redis script call, even behind small messages', async () => {
+  test('groups only a few large messages by key in a single Redis script call', async () => {
     const { send, lines } = await lab({ perKey: { key } });
     const long = ['b1', 'b2', 'b3'].map((id) => call(id, `["${'x'.repeat(300_000)}"]`));
     await send([...tenants('a1 a2'), ...long]);
@@ -143,7 +143,7 @@ describe('a queue with `unique`, which runs one of several equal calls and gives
     [['[1, []]'], ['[1, {}]'], 'one two'],
     [['[1]'], ['["1"]'], 'one two'],
   ])(
-    'compares arguments by JSON value: of the calls with %s and %s, it runs those named "%s"',
+    'merges two calls only if their arguments are equal as JSON values: of the calls with %s and %s, it runs "%s"',
     async (one, two, runs) => {
       const { send, worker } = await lab({ unique: [{ task: 'work' }] });
       await send([call('one', one[0], one[1]), call('two', two[0], two[1])]);
@@ -171,7 +171,7 @@ describe('a queue with `unique`, which runs one of several equal calls and gives
     ['arrives', 'one'],
     ['was cancelled', 'two'],
   ])(
-    'keeps duplicates waiting for the first call\'s retry until the retry arrives or is cancelled: if the retry %s, the call "%s" runs',
+    'runs a duplicate only if the first call\'s pending retry is cancelled: if the retry %s, the call "%s" runs',
     async (fate, runs) => {
       const { send, worker, tend, client } = await lab({ unique: [{ task: 'work' }] });
       const [one, timers] = [await worker(), 'arp:lines:jobs$timers'];
@@ -234,7 +234,7 @@ describe('a queue with `unique`, which runs one of several equal calls and gives
   });
 
   test.each(['before', 'after'])(
-    'does not rerun a requeued call whose result arrives late, and runs a new call sent %s that result',
+    'does not rerun a call whose result arrives after the call was requeued, but runs a new equal call sent %s that result',
     async (when) => {
       const { send, worker, lines, broker, tend } = await lab({ unique: [{ task: 'work', keep: 'Last' }] });
       await send([call('v1')]);
@@ -273,7 +273,7 @@ describe('a queue with `unique`, which runs one of several equal calls and gives
     expect([messageId(next?.text ?? ''), headerOf(next, mergedHeader)]).toEqual(['next', '']);
   });
 
-  test('delays a debounced call no longer than `maxDelay`, and runs a duplicate in its place if that call is cancelled', async () => {
+  test('runs a debounced call after `maxDelay` at the latest, even if the first of the equal calls was cancelled', async () => {
     const { send, tend, lines, setRules, worker } = await lab({ unique: [{ task: 'work', debounce: '1h' }] });
     await send([call('one'), call('two'), call('three')]);
     expect(await tend()).toMatchObject({ parked: 3, startable: 0, merged: 2 });

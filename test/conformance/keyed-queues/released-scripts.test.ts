@@ -76,7 +76,7 @@ describe.each([
       },
     );
 
-    test('does not start an equal call of the same tenant', async () => {
+    test('does not start a `unique` call that equals the running call', async () => {
       const { queue, take } = await lab({ unique: [{ task: 'work' }] });
       await queue.send(call('first', '[]', '{}', { tenant: 'north' }));
       expect(await take(one)).toBe('first');
@@ -86,7 +86,7 @@ describe.each([
   },
 );
 
-test('a task that an older worker runs with a UUID as its key counts against the `perKey` limit for the same UUID as a string', async () => {
+test('during an upgrade, a UUID key on an old-version worker and the same UUID as a string on a new worker share one `perKey` limit', async () => {
   const { queue, take, finishAll } = await lab(mutex);
   await queue.send(call('first', uuid));
   expect(await take('released')).toBe('first');
@@ -96,7 +96,7 @@ test('a task that an older worker runs with a UUID as its key counts against the
   expect(await take('released')).toBe('second');
 });
 
-test("workers of an older Arpeggio version run three tenants' calls one at a time after the current operator has sorted them into per-key queues", async () => {
+test('during an upgrade, old-version workers run equal `unique` calls of three tenants one at a time', async () => {
   const { queue, take, finishAll } = await lab({ unique: [{ task: 'work' }] });
   for (const tenant of ['north', 'south', 'west']) await queue.send(call(tenant, '[]', '{}', { tenant }));
   for (const tenant of ['north', 'south', 'west', '']) {

@@ -45,7 +45,7 @@ describe('a `unique` call that has replaced itself with other tasks', () => {
     [false, 'm0'],
     [true, ''],
   ])(
-    'keeps its duplicates waiting until a timeout, which is extended while the replacement tasks are active (active: %s, runs next: %j)',
+    'keeps its duplicates waiting past the timeout only while those tasks are active (active: %s, runs next: %j)',
     async (isActive, next) => {
       const { lines, survivor, pass, replace, claim } = await running(calls(2));
       await replace();
@@ -57,7 +57,7 @@ describe('a `unique` call that has replaced itself with other tasks', () => {
     },
   );
 
-  test('keeps its duplicates waiting only briefly once one of the replacement tasks is revoked', async () => {
+  test('lets a duplicate run soon after one of those tasks is revoked', async () => {
     const { lines, survivor, pass, replace, claim } = await running(calls(1));
     await replace();
     await lines.endPrimary({ ...survivor, outcome: undefined, isMember: true });
@@ -66,7 +66,7 @@ describe('a `unique` call that has replaced itself with other tasks', () => {
     expect(idsOf(await claim())).toBe('m0');
   });
 
-  test('is still reported as revoked after the `revoke_unique` command, even once one of the replacement tasks has been discarded', async () => {
+  test('stays revoked after a `revoke_unique` command, even once a worker has discarded one of those tasks', async () => {
     const { lines, survivor, replace, client } = await running([]);
     await replace();
     await lines.revokeUnique('one');

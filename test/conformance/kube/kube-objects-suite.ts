@@ -177,7 +177,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       { what: 'it gets a deadline', patch: { deadline: '1h' }, code: undefined },
       { what: 'a raised number of retries takes the cancel back', patch: { cancel: null, retryFailed: 3 } },
     ])(
-      'the API server lets a Workflow be suspended, retried or given a deadline, and refuses edits to its tasks or undoing a request: $what',
+      'the API server accepts only the permitted edits of an existing Workflow, such as suspending or retrying it: $what',
       async ({ patch, code }) => {
         await create({ name: 'w' }, { task: 'add', cancel: true, retryFailed: 2 });
         const failure = await failureOf(edit('w', { spec: patch }));

@@ -25,7 +25,7 @@ async function searched(queue: string, texts: readonly string[]) {
   return { client, canvases, toEnd, first: await toEnd() };
 }
 
-test('a search of a queue of submitted canvases returns each message once, even while the oldest and the found messages are removed', async () => {
+test('a search of a queue of submitted canvases returns each message once, even while messages are being removed', async () => {
   const texts = Array.from({ length: 300 }, (_, at) => `m${at}`);
   const { client, canvases, toEnd, first } = await searched('moving', texts);
   expect(first.texts).toEqual(texts);

@@ -141,7 +141,7 @@ describe('deleting waiting messages from a queue with `perKey` or `unique`', () 
     ['First', 'a1 a2 a3', ''],
     ['Last', 'a1 a2 a3', ''],
   ] as const)(
-    'lets a remaining duplicate run: under `keep: %s`, after deleting %s, a worker gets "%s"',
+    'lets one of the remaining equal calls run (`keep: %s`, deleted: %s, runs: "%s")',
     async (keep, ids, runs) => {
       const { send, tend, waiting, worker, client } = await lab({ unique: [{ task: 'work', keep }] });
       await send(tenants('a1 a2 a3'));
@@ -163,7 +163,7 @@ describe('deleting waiting messages from a queue with `perKey` or `unique`', () 
   });
 });
 
-test('purging a `perKey` queue removes waiting calls and their duplicates even when Redis is full, and a running task still counts against its key', async () => {
+test('purging a `perKey` queue removes all waiting calls and their duplicates, even when Redis is full', async () => {
   const rules = { perKey: { key, maxInFlight: 1 }, unique: [{ task: 'work' }] };
   const { send, tend, waiting, worker, parked, client } = await lab(rules);
   await send(many(300, 'a'));
@@ -180,7 +180,7 @@ test('purging a `perKey` queue removes waiting calls and their duplicates even w
 });
 
 describe('the message counts of a queue with `perKey` or `unique`', () => {
-  test("are reported until `perKey` or `unique` has been removed and the queue's per-key queues are empty", async () => {
+  test('are reported after `perKey` is turned off, until the messages that were grouped by key have returned to the queue', async () => {
     const { send, tend, parked, setRules } = await lab({ perKey: { key }, maxParked: '1Ki' });
     expect(await parked.count()).toEqual({ parked: 0, merged: 0, isFull: false });
     await send(many(20, 'a'));
@@ -249,7 +249,7 @@ describe('a possible deadlock, in which a task waits in its queue for the runnin
       cycle: /a1 a3|a2 a4/,
     },
   ])(
-    "is reported only if the waiting task's ancestors use up the whole `perKey` limit: a deadlock $why",
+    'is reported only if the tasks that sent the waiting task fill the whole `perKey` limit: a deadlock $why',
     async ({ maxInFlight, sent, cycle }) => {
       const { send, tend, worker, parked } = await lab({ perKey: { key, maxInFlight } });
       await send(tenants('a1 a2'));

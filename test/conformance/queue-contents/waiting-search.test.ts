@@ -134,7 +134,7 @@ describe('a search of waiting messages', () => {
     expect(found).toHaveLength(1_600);
   });
 
-  test('finds a delayed message that becomes due during the search, even if the delayed message queued just before it was deleted', async () => {
+  test('finds a message whose eta comes during the search, even if another newly due message is deleted meanwhile', async () => {
     const { client, list, waiting, later, schedule } = lab();
     const release = async (id: string): Promise<void> => {
       await later(id, 0);
@@ -169,7 +169,7 @@ describe('a search of waiting messages', () => {
 });
 
 describe('deleting waiting messages from a queue', () => {
-  test('removes exactly the matching messages while workers keep consuming, and keeps a copy of them until the caller confirms the deletion', async () => {
+  test('removes exactly the matching messages, even while workers keep consuming', async () => {
     const { client, prefix, list, waiting, later, idsLeft } = lab();
     const ids = Array.from({ length: 6_000 }, (_, at) => `${at % 3 === 0 || at > 4_000 ? 'drop' : 'keep'}${at}`);
     await client.lpush(list, ...ids.map((id) => textOf(id)));

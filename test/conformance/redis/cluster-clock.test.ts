@@ -24,7 +24,7 @@ test.each([-90, 0, 90])(
   },
 );
 
-test("a worker ignores the stored offset between Redis's clock and the true time if Redis's clock was set back afterwards", async () => {
+test("a worker discards its stored correction for Redis's clock error if Redis's clock has been set back since the measurement", async () => {
   await storeRedisOffset(redis.client(), '', 90_000);
   await redis.client().pexpire('arp:clock', 150_000);
   expect(await measuredSeconds()).toBe(0);

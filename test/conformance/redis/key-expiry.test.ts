@@ -70,7 +70,7 @@ test('the operator warns at once and then daily that the dead letters of a delet
   expect(bench.logged).toMatchObject([warning, { fields: { queue: 'of-another-connection' } }, warning]);
 });
 
-test('a short `records.maxAge` deletes old task logs, but the names of workflow runs stay reserved in Redis for at least ten minutes', async () => {
+test("a run's name stays reserved in Redis for at least ten minutes, even if the retention setting `records.maxAge` is shorter", async () => {
   const client = redis.client();
   const logs = new TaskLogStore(client, '', 'ml');
   const log: Omit<StoredLog, 'id'> = {

@@ -72,7 +72,7 @@ test.each([
   ['', 'mail', 'shop:', 'mail', 'Ready'],
   ['', 'shop', 'shop', 'mail', 'Ready'],
 ])(
-  'a second team is refused only if its Redis keys could overlap the first team\'s: after prefix "%s" with queue %s, prefix "%s" with queue %s gets %s',
+  'a second team is refused only if its Redis keys could overlap the first team\'s (first: prefix "%s", queue %s; second: prefix "%s", queue %s; outcome: %s)',
   async (...row) => {
     const [prefix, name, laterPrefix, laterName, verdict] = row;
     const first = team('first', prefix);
@@ -97,7 +97,7 @@ describe("a queue whose Redis keys fall under another team's longer key prefix",
     expect(await later.use('eu-mail')).toBe('Ready');
   });
 
-  test("keeps those keys if it came first: the other team's connection is refused, even if that team's Redis account sees only its own prefix", async () => {
+  test("keeps working if it was created first, and the other team's connection is refused instead", async () => {
     await callRedis(redis.url, 'ACL', 'SETUSER', 'eu', 'on', '>pw', '~shop-eu-*', '+@all');
     await team('first', 'shop-').use('eu-mail');
     expect(await team('later', 'shop-eu-', withAccount(redis.url, 'eu:pw')).use('mail')).toBe('connection refused');

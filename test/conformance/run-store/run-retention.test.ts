@@ -36,7 +36,7 @@ async function runWith({ client, store }: ReturnType<typeof storesOf>, stored: r
   return { run, steps, again, results: ids.map((id) => `celery-task-meta-${id}`) };
 }
 
-test("a finished workflow run deletes its own copy of a task result only if Celery's result backend has it, and recovers the copy on a retry", async () => {
+test("a failed workflow run drops its own copy of a task result only if Celery's result backend holds the same result", async () => {
   const stores = storesOf('again');
   const { client, store, retention } = stores;
   const other = text.replace('ü', 'ö') as JsonText;
@@ -50,7 +50,7 @@ test("a finished workflow run deletes its own copy of a task result only if Cele
   expect(await client.ttl(results.at(-1)!)).toBeLessThanOrEqual(60);
 });
 
-test('a succeeded run keeps no copies of its task results in Redis, only a short-lived marker for recognizing redelivered messages', async () => {
+test('a succeeded workflow run keeps no copies of its task results in Redis', async () => {
   const stores = storesOf('succeeded');
   const { client, store, retention } = stores;
   const { run } = await runWith(stores);
@@ -61,7 +61,7 @@ test('a succeeded run keeps no copies of its task results in Redis, only a short
   expect(await client.ttl(keys.record(run.run48))).toBeLessThanOrEqual(600);
 });
 
-test('when a canvas sent by a client fails, Redis keeps only one copy of each task result, so that the canvas can be retried', async () => {
+test('a failed canvas keeps exactly one copy of each task result in Redis, for a later retry', async () => {
   const { client, store, retention } = storesOf('sent');
   const { run, fence } = await beginRun(store);
   const records = [{ ...succeeded(1, text), slot: slot('Succeeded', { given: true }) }];
@@ -109,7 +109,7 @@ test("the task results of a deleted run keep their original expiry, and the run'
   }
 });
 
-test("a run's Redis data is kept if the API server has its Workflow or the run never had a Workflow object, even if the operator's cache lags", async () => {
+test("the clean-up of Redis deletes only the data of runs that no longer exist, even if the operator's watch cache is stale", async () => {
   const stores = storesOf('lagging');
   const runs = [(await runWith(stores)).run, (await runWith(stores)).run, (await runWith(stores)).run];
   for (const run of runs) await stores.store.end(run);
@@ -138,7 +138,7 @@ test.for([
   { clientState: 'PROGRESS', keepsOutcome: 1 },
   { clientState: 'SUCCESS', keepsOutcome: 0 },
 ])(
-  "deleting a canvas's run keeps the run's result in Redis only if the client's task id has no final result yet (client's state: $clientState)",
+  'a deleted canvas run keeps its result in Redis only if the client has not been given a final result yet (client sees: $clientState)',
   async (given) => {
     const { client, store, retention } = storesOf('untold');
     const { run, fence } = await beginRun(store);

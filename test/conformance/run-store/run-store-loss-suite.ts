@@ -75,7 +75,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.read(run)).toBeUndefined();
   });
 
-  test('a workflow run restored after a total data loss is listed as active again, with its counts of unsent tasks and its fencing token', async () => {
+  test('a workflow run that is restored after Redis lost all data is listed as active again', async () => {
     const { store, wipe, held } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();
@@ -85,7 +85,7 @@ function restoreSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.takeShard(shard)).toBe(fence + 1);
   });
 
-  test('the store of workflow runs does not restore a run whose short (48-bit) id another run has taken meanwhile', async () => {
+  test('the store of workflow runs refuses to restore a run if another run has taken its short id meanwhile', async () => {
     const { store, wipe } = await open();
     const { run, fence, known } = await fullRun(store);
     await wipe();

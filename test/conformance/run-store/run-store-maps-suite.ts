@@ -18,7 +18,7 @@ export function runStoreMapsSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function expansionSuite(open: () => Promise<OpenRunStore>): void {
-  test('the store of workflow runs records each item of a `map` step as waiting, in the same call that publishes the first items', async () => {
+  test("the store of workflow runs creates all items of a `map` step and publishes the first items' messages in a single write", async () => {
     const { store, pushed } = await open();
     const { run, fence } = await beginRun(store);
     const list = `map-${run.run48}`;
@@ -33,7 +33,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
     expect(await pushed(list)).toEqual(['m0', 'm1']);
   });
 
-  test("the store of workflow runs returns the result of each item of a `map` step at that item's position, beside other steps' results", async () => {
+  test("the store of workflow runs returns the result of each `map` item at that item's position", async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const second = { step: 7, base: 38, count: 2, width: 1 };
@@ -56,7 +56,7 @@ function expansionSuite(open: () => Promise<OpenRunStore>): void {
     ]);
   });
 
-  test('the store of workflow runs keeps nested `map` steps and their results when further maps start, and after a retry or a restore', async () => {
+  test('the store of workflow runs keeps the results of nested `map` steps when the run is retried or restored', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const inner = (index: number, base: number) =>
@@ -144,7 +144,7 @@ function stretchSuite(open: () => Promise<OpenRunStore>): void {
     }
   });
 
-  test("the store of workflow runs returns each task's own state after one call has written nearly identical states for consecutive tasks", async () => {
+  test('the store of workflow runs does not mix up the nearly identical states of consecutive tasks that are written together', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const given = [
@@ -215,7 +215,7 @@ function roundSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.head).toMatchObject({ rev: 4, round: 3, roundsAt: [5, 0xffffffff, 7] });
   });
 
-  test('the write that retries a workflow run can also create the items of a `map` step again and set the count of unsent tasks', async () => {
+  test('the store of workflow runs can retry a run and recreate the items of its `map` step in a single write', async () => {
     const { store, held, run, fence, slots } = await failedRun();
     const expansions = [{ step: 3, base: slots.length / slotBytes, count: 1, width: 3 }];
     const given = { newRound: { slots, atTicks: 9, retried: 2 }, expansions, backlogCounts: [{ queue: 'q', held: 1 }] };

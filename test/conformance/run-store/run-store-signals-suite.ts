@@ -16,7 +16,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     return { store, run, fence };
   }
 
-  test('the store of workflow runs keeps only the first signal sent to a `wait` step, and refuses a write made without knowing of that signal', async () => {
+  test('the store of workflow runs accepts only the first signal, such as an approval, that is sent to a `wait` step', async () => {
     const { store, run, fence } = await waiting();
     expect([await store.storeSignal(run, write), await store.storeSignal(run, write)]).toEqual([true, false]);
     expect(await store.takeSignalled()).toContain(run.uid);
@@ -53,7 +53,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     },
   );
 
-  test("the store of workflow runs restores the signals sent to a run's `wait` steps, and deletes outdated signals when the run is retried", async () => {
+  test("the signals sent to a run's `wait` steps survive a restore of the run, and a retry deletes only the outdated ones", async () => {
     const { store, run, fence } = await waiting();
     for (const key of ['2', '5.0']) await store.storeSignal(run, { ...write, key });
     const known = (await store.read(run))!;
@@ -63,7 +63,7 @@ export function runStoreSignalsSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))?.signals).toEqual(new Map([['5.0', signal]]));
   });
 
-  test('the store of workflow runs deletes the results of an earlier loop iteration on request, even those that the same call stores', async () => {
+  test("the store of workflow runs deletes the task results of a loop's earlier iteration on request, and keeps the other results", async () => {
     const { store, run, fence } = await waiting();
     await store.storeSignal(run, write);
     const expansions = [{ step: 3, base: 6, count: 3, width: 2 }];

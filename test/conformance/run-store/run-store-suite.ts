@@ -364,7 +364,7 @@ function refusalSuite(open: () => Promise<OpenRunStore>): void {
 }
 
 function endSuite(open: () => Promise<OpenRunStore>): void {
-  test('ending a workflow run, even twice, removes it from the active runs and the counts of unsent tasks, but keeps it readable', async () => {
+  test('an ended workflow run is no longer listed as active, but can still be read', async () => {
     const { store, held } = await open();
     const { run, fence } = await beginRun(store);
     const backlogCounts = ['q', 'other'].map((queue) => ({ queue, held: 1 }));
@@ -376,7 +376,7 @@ function endSuite(open: () => Promise<OpenRunStore>): void {
     expect((await store.read(run))!.kept.get(0)).toBe('1');
   });
 
-  test('an ended workflow run keeps its short (48-bit) id, and is listed as active again under that id when it restarts', async () => {
+  test('an ended workflow run that is restarted is listed as active again under the same id', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     await store.end(run);

@@ -18,7 +18,7 @@ export function runStoreTextsSuite(open: () => Promise<OpenRunStore>): void {
     expect(await store.texts(run, maps, many)).toEqual(many.map((at) => (at === 1 ? '"ü"' : '[2.0]')));
   });
 
-  test('restoring a workflow run keeps the stored task results that the restore lists by length instead of content, and drops unlisted results', async () => {
+  test('restoring a workflow run keeps the stored task results that the restored state refers to, and deletes the others', async () => {
     const { store } = await open();
     const { run, fence } = await beginRun(store);
     const records = [succeeded(1, '"stays"'), succeeded(0, '"goes"'), succeeded(37, '"stays too"')];

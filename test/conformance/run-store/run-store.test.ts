@@ -114,7 +114,7 @@ describe('the Redis data of a workflow run', () => {
     { digest: 'd1', adopted: 1 },
     { digest: 'of another spec', adopted: 0 },
   ])(
-    'keeps a signal sent to a `wait` step before the run began only if the spec is unchanged ($adopted kept, spec digest $digest)',
+    "keeps a signal that arrived before the run began only if the Workflow's spec has not changed since (signals kept: $adopted, spec digest: $digest)",
     async ({ digest, adopted }) => {
       const [own, prefix] = [client(), `early-${adopted}-`];
       const store = new RedisRunStore({ client: own, prefix });
@@ -153,7 +153,7 @@ describe('the Redis data of a workflow run', () => {
     expect(await Promise.all(names.map((name) => own.ttl(name)))).toEqual([-1, -1, -1, -1]);
   });
 
-  test('includes one entry to wake idle workers for each queue that gets messages, in a list that stays short', async () => {
+  test('includes a list of wake-up notifications for idle workers, which never grows beyond 64 entries', async () => {
     const own = client();
     const store = new RedisRunStore({ client: own, prefix: '' });
     const { run, fence } = await beginRun(store);

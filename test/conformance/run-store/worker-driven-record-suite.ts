@@ -70,7 +70,7 @@ export function recordSuite(open: () => RecordPlace): void {
     };
   }
 
-  test('a canvas that runs without the operator can be looked up by name or short id, and its message is returned only on request', async () => {
+  test('the record of a canvas that runs without the operator can be looked up by its name or its short id', async () => {
     const { store, records } = await withRecords(recordOf('a'), recordOf('b'));
     const [whole] = await records.read(['a'], 'WithMessage');
     expect(whole).toEqual({
@@ -124,7 +124,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await chords.report({ groupId: 'group', taskId: 't', index: 0, entry: '[]' })).toBeDefined();
   });
 
-  test("a worker that reruns a canvas step may send the next step only if no result is stored yet, or the step is in a chord's header", async () => {
+  test("a worker that reruns a canvas step does not send the next step again if a result is already stored, except in a chord's header", async () => {
     const { claim, setResult, poll } = await withRecords(recordOf('a'));
     expect([await claim('a', 1), await claim('a', 1)]).toEqual(['Granted', 'Granted']);
     await setResult(encodedIdOf(uidOf('a'), 1), resultOf('SUCCESS'));
@@ -133,7 +133,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await poll()).toMatchObject({ records: [], counts: { done: 1 } });
   });
 
-  test('a canvas whose workers send each next step notifies the operator once: at its end, at a failure, or when two executions of a step disagree', async () => {
+  test('a canvas that workers run without the operator is reported to the operator once, when it ends, fails or has conflicting step outcomes', async () => {
     const { claim, polled, records } = await withRecords(...['a', 'b', 'c', 'd'].map((name) => recordOf(name)));
     for (const name of ['a', 'c', 'd']) await claim(name, 1);
     expect([await claim('a', 2), await claim('b', 1, 'Failed')]).toEqual(['Granted', 'Granted']);
@@ -143,7 +143,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect((await records.read(['b']))[0]?.claims.get(1)?.outcome).toBe('Failed');
   });
 
-  test("once the operator starts to send a canvas's steps in place of the workers, workers may send no more steps, and repeating that takeover changes nothing", async () => {
+  test('once the operator takes over a canvas that workers were running on their own, workers may send no more of its steps', async () => {
     const { claim, records, finish } = await withRecords(recordOf('a'));
     await claim('a', 1);
     const frozen = await records.freeze('a', 'first');
@@ -153,7 +153,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await finish('a')).toEqual([]);
   });
 
-  test("while the operator takes over sending a canvas's steps, a worker may still send a failed step's errbacks until the failure is stored", async () => {
+  test('after the operator takes over a canvas from the workers, a worker may still send the errbacks of a step that had already failed', async () => {
     const { claim, records, setResult } = await withRecords(recordOf('a'));
     await claim('a', 1, 'Failed');
     await records.freeze('a', '');
@@ -201,7 +201,7 @@ export function recordSuite(open: () => RecordPlace): void {
     expect(await records.add(recordOf('a'))).toBe('Taken');
   });
 
-  test('when Redis is full, the record of a finished canvas is dropped at once, unless the operator still has to create a Workflow object for it', async () => {
+  test('when Redis is full, the record of a finished canvas is dropped at once, unless a Workflow object must still be created from it', async () => {
     const { records, finish, claim, setFull } = await withRecords(recordOf('a', { isOwed: true }), recordOf('b'));
     await setFull?.(true);
     await Promise.all([finish('a'), finish('b')]).finally(() => setFull?.(false));

@@ -137,7 +137,7 @@ export function endStepsSuite(redis: ReturnType<typeof redisFixture>, resultsDb:
     },
   );
 
-  test('a canvas step stays unfinished if the Redis account may not publish its result, and is counted once when it is finished later', async () => {
+  test('a canvas step stays unfinished, and can be finished later, if the Redis account may not publish its result', async () => {
     const { broker, results, end, claim, poll } = await openRuns();
     expect(await end([stepOf('a')], { client: await clientWith(['~*', 'resetchannels']) })).toEqual(['Declined']);
     expect([await broker.exists('first-a', 'second-a'), await results.exists(keyOf('a'), 'client-a1')]).toEqual([0, 0]);

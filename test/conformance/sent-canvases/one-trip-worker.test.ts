@@ -126,7 +126,7 @@ test.each([
   },
 );
 
-test('a worker sends no further steps of a chain once the operator takes the chain over', async () => {
+test("a worker stops sending a chain's next steps once the operator takes over sending them", async () => {
   const { worker, start, inputs, untilIdle } = await openWorker({ during: (input) => input === 2 && run.takeOver() });
   const run = await start(queuesOf(5));
   worker.start();
@@ -171,7 +171,7 @@ test.each(['request', 'reply'])(
   },
 );
 
-test('when several tasks finish together, only the step whose next queue is a Redis key of the wrong type produces a dead letter', async () => {
+test('a step whose next queue is a Redis key of the wrong type produces a dead letter, and does not affect tasks that finish with it', async () => {
   const { worker, start, inputs, brokerKeys, untilIdle } = await openWorker();
   const texts = { argsText: '[7]' as JsonText, kwargsText: '{}' as JsonText };
   await brokerKeys.set('broken', 'x');

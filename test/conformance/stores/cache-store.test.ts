@@ -78,7 +78,7 @@ describe.each([
     expect(await found(store, 'abc')).toBe('ac');
   });
 
-  test('evicts only entries with externally stored large values to make room for another large value', async () => {
+  test('does not evict small entries when only the size limit for large values is exceeded', async () => {
     const store = bounded({ maxLargeBytes: 2 ** 37 });
     await store.put([entry('a'), large('b', 2 ** 36), large('c', 2 ** 36), large('d', 1)]);
     expect(await found(store, 'abcd')).toBe('acd');
@@ -136,7 +136,7 @@ test('a large cached task result is kept while its cache entry exists, and after
   expect(await redis.client().keys('*cache-e')).toEqual([]);
 });
 
-test('a large value shared by the cached results of a batch is kept until the last of those cache entries is gone', async () => {
+test('a large value that several cache entries share is kept until the last of those entries is gone', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put(sharing('789', 5).map((each) => (each.key === '9' ? { ...each, ttlMs: 1 } : each)));
   await expect.poll(() => found(store, '9')).toBe('');
@@ -146,7 +146,7 @@ test('a large value shared by the cached results of a batch is kept until the la
   expect([...(await values.withoutEntry(['cache-batch-789'])).keys()]).toEqual(['cache-batch-789']);
 });
 
-test('while the result cache has entries from Arpeggio 0.3.0, a lookup by task name answers "unknown", and deleting their large values deletes those entries', async () => {
+test('cache entries in the format of Arpeggio 0.3.0 cannot be looked up by task name, but are still deleted with their large values', async () => {
   const [store, client] = [onRedis(), redis.client()];
   const keys = cacheKeys('p:', `n${namespaces}`);
   await store.put([large('0', 5)]);
@@ -157,7 +157,7 @@ test('while the result cache has entries from Arpeggio 0.3.0, a lookup by task n
   expect([await found(store, '0a'), await client.hget(keys.sums, 'large')]).toEqual(['a', '0']);
 });
 
-test('finished runs are removed from the list of runs that use a large cached result, even while its cache entry exists', async () => {
+test('a finished run no longer prevents the deletion of a large cached result that it used', async () => {
   const [store, values] = [onRedis(), new CachedValues(redis.client(), 'p:')];
   await store.put([large('1', 5), large('2', 5)]);
   const questions = ['1', '2'].map((key) => ({ key, maxAgeMs: hour }));
@@ -175,7 +175,7 @@ test("the Redis keys of a namespace's task result cache are deleted with its las
   await expect.poll(() => client.keys(`p:arp:cache:n${namespaces}:*`)).toEqual([]);
 });
 
-test('the operator removes a deleted Workflow, but not an existing one, from the list of runs that use a large cached result', async () => {
+test("the operator drops a deleted Workflow's reference to a large cached result, and keeps the reference of an existing Workflow", async () => {
   const client = redis.client();
   const store = new RedisCacheStore({ client, prefix: 'o:', namespaceUid: 'n' });
   await Promise.all([store.put([large('3', 5)]), new ValueIndex(client, 'o:').register('cache-3')]);

@@ -132,7 +132,7 @@ describe.each([
   });
 });
 
-test('the Redis keys of a dropped canvas run expire soon, and the keys that list all canvas runs expire only while no run is active', async () => {
+test('the Redis keys that list canvas runs have an expiry only while no run is active', async () => {
   const [client, store] = [redis.client(), inRedis('shop')];
   await client.set('app*:arp:r:uid-a:s', '');
   await write(store, 1, ...ended('a', 'Succeeded'), ...ended('b', 'Failed'));
@@ -144,7 +144,7 @@ test('the Redis keys of a dropped canvas run expire soon, and the keys that list
   expect(await client.ttl('app*:arp:objectless:shop:main:heads')).toBe(-1);
 });
 
-test('a full Redis drops the records of succeeded canvas runs, unless a run is still waiting to get a Workflow object', async () => {
+test('when Redis is full, the records of succeeded canvas runs are dropped, unless a Workflow object must still be created from them', async () => {
   const [client, store, run] = [redis.client(), inRedis(), runOf('owed', 'Succeeded')];
   const owed = { ...run, objectless: { ...run.objectless, isOwed: true } };
   await write(store, 1, add('owed'), { is: 'End', run: owed, expiresAtMs: 1e6 }, ...ended('failed', 'Failed'));

@@ -42,7 +42,7 @@ test('a chord that a TypeScript worker starts completes once, whichever of its h
   expect(tokens.map((token) => token !== undefined)).toEqual([false, false, true, false, false]);
 });
 
-test("a redelivered header task sends its chord's body if the first worker to finish that task died, but not if that worker survives", async () => {
+test("a redelivered header task sends its chord's body only if the worker that first finished the task died before sending the body", async () => {
   const client = redis.client();
   const counter = new RedisChordCounter(client, 'ns:');
   for (const group of ['died', 'lives']) await counter.expect(group, 1);

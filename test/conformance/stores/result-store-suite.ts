@@ -84,7 +84,7 @@ export function resultStoreSuite(name: string, open: () => Promise<ResultStore>)
       ]);
     });
 
-    test('a write to the result store that gives a sequence number does not replace a final result stored with that number or a higher one', async () => {
+    test('a delayed write to the result store does not overwrite a final result that has the same or a higher sequence number', async () => {
       const store = await open();
       const numbered = [9, 10, 11].map((number) => withEndNumber(meta('FAILURE', '1'), number));
       const lookAlike = meta('FAILURE', '{"a": 1, "arpeggio_end": 10}');

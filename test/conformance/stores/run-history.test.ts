@@ -35,7 +35,7 @@ describe('the history of past workflow runs in Redis', () => {
     expect(Math.min(...lives)).toBeGreaterThan(0);
   });
 
-  test('returns the durations of the latest runs with the same steps, once for each run', async () => {
+  test('returns the durations of recent runs that have the same steps, and counts a run that was recorded twice only once', async () => {
     for (const seconds of [5, 6]) await addToRedis('times', { uid: 'a', endedAtMs: 40 * day, seconds });
     await addToRedis('times', { uid: 'b', endedAtMs: 41 * day, seconds: 9 });
     expect((await readPastTimes(place('times'), 's')).map(({ seconds }) => seconds)).toEqual([9, 6]);

@@ -84,7 +84,7 @@ test('the size limit for stored task logs holds on a Redis whose Lua scripts may
   expect(await bytesOf('told')).toBeGreaterThan(2.5 * mebibyte);
 });
 
-test("a transient error of Redis's INFO fails a write of task logs without deleting logs, whereas a Redis that lacks INFO keeps fewer logs", async () => {
+test("a transient error of Redis's INFO command fails a write of task logs, but deletes no stored logs", async () => {
   const client = redis.client();
   await flood(new TaskLogStore(client, '', 'busy'), 150);
   const failingWith = (reply: string): TaskLogStore => {

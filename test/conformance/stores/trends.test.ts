@@ -72,7 +72,7 @@ describe('the per-minute metrics that Redis stores for trend charts', () => {
     expect(await place.results.ttl(key)).toBeLessThanOrEqual(60 * (retainedMinutes + pageMinutes));
   });
 
-  test('take a single stored point for each of a thousand queues that are idle for half an hour', async () => {
+  test('store only one data point per queue for a thousand queues that stay idle for half an hour', async () => {
     const place = newPlace();
     const store = new TrendStore(place);
     const idle = Object.fromEntries(Array.from({ length: 1_000 }, () => [randomUUID(), [0, 0, 0, 0, 0]]));
