@@ -289,6 +289,8 @@ export class TaskWorker implements ControlledWorker {
       this.#resume(due);
     }
     this.#onSlotFree?.();
+    // Node handles each further call of a promise's `resolve` in a slow hook.
+    this.#onSlotFree = undefined;
   }
 
   #schedule(early: readonly EtaMessage[]): Promise<boolean> | false {
