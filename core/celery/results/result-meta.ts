@@ -2,7 +2,7 @@
 // field order matches Celery's, so the state can be read from the first bytes without fetching the entire result.
 import { defined } from '../../base/defined.ts';
 import { stringOf } from '../../base/json-fields.ts';
-import { topLevelSpan } from '../../base/json-span.ts';
+import { quote, topLevelSpan } from '../../base/json-span.ts';
 import { nullText, stringifyJson, type JsonText } from '../../base/json-text.ts';
 import { isPythonJson, parsePythonJson } from '../../base/python-json.ts';
 import { ok, type Result } from '../../base/result.ts';
@@ -80,11 +80,11 @@ export function encodeResultMeta(meta: ResultMeta): string {
   const { resultText, reference } =
     meta.isReference === true ? referenceFields(meta) : { resultText: meta.resultText, reference: '' };
   return (
-    `{"status": ${JSON.stringify(meta.status)}, "result": ${resultText}, ` +
+    `{"status": ${quote(meta.status)}, "result": ${resultText}, ` +
     `"traceback": ${meta.traceback == null ? 'null' : JSON.stringify(meta.traceback)}, "children": ${children}, ` +
-    `"date_done": ${meta.dateDone === null ? 'null' : JSON.stringify(meta.dateDone)}, ` +
+    `"date_done": ${meta.dateDone === null ? 'null' : quote(meta.dateDone)}, ` +
     optionalField('name', meta.name) +
-    `${group}${parent}${worker}${merged}${reference}"task_id": ${JSON.stringify(meta.id)}${meta.isCopy === true ? copyMark : '}'}`
+    `${group}${parent}${worker}${merged}${reference}"task_id": ${quote(meta.id)}${meta.isCopy === true ? copyMark : '}'}`
   );
 }
 
@@ -96,7 +96,7 @@ function referenceFields({ resultText }: ResultMeta): { readonly resultText: Jso
 }
 
 function optionalField(name: string, value: string | null | undefined): string {
-  return value == null ? '' : `"${name}": ${JSON.stringify(value)}, `;
+  return value == null ? '' : `"${name}": ${quote(value)}, `;
 }
 
 /** A result as read from the store. */
