@@ -9,7 +9,7 @@ import { plainLine } from '../base/plain-text.ts';
 import { decodeTaskId } from '../base/task-id.ts';
 import { carrierTask } from '../celery/carrier.ts';
 import { addGpuUse, gpuUseOf, parseGpuUse, showGpuUse } from '../gpus/gpu-use.ts';
-import { mergeImages, parseImages, storedImages } from '../releases/run-images.ts';
+import { mergeImages, parseImages, runImageOf, storedImages } from '../releases/run-images.ts';
 import type { RunImage } from '../resources/workflow/releases.ts';
 import type { CostReport, UsageReport, StatusCost } from '../resources/workflow/cost.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
@@ -25,9 +25,11 @@ export interface RunCost {
 }
 
 export function withCharges(before: RunCost | undefined, more: ReadonlyMap<number, Charge>): RunCost {
-  const added = [...more.values()].flatMap(({ step, ranOn = [] }) => ranOn.map((ran) => ({ ...ran, steps: [step] })));
+  const added: RunImage[] = [];
+  for (const { step, ranOn = [] } of more.values()) for (const ran of ranOn) added.push(runImageOf(ran, [step]));
   const images = added.length === 0 ? before?.images : storedImages(mergeImages(before?.images, added));
-  return { ...sumOf(before, more), ...defined({ images }) };
+  const { total, steps } = sumOf(before, more);
+  return images === undefined ? { total, steps } : { total, steps, images };
 }
 
 function sumOf(before: RunCost | undefined, more: ReadonlyMap<number, Charge>): RunCost {

@@ -16,12 +16,18 @@ export function isSameImage(one: RanImage, other: RanImage): boolean {
 /** Returns one entry for each release, in the order of their first mention, with the steps of all its entries. */
 export function mergeImages(...lists: readonly (readonly RunImage[] | undefined)[]): RunImage[] {
   const merged: { readonly ran: RanImage; readonly steps: Set<number> }[] = [];
-  for (const { steps, ...ran } of lists.flatMap((list) => list ?? [])) {
+  for (const ran of lists.flatMap((list) => list ?? [])) {
     const known = merged.find((each) => isSameImage(each.ran, ran));
-    if (known === undefined) merged.push({ ran, steps: new Set(steps) });
-    else for (const step of steps) known.steps.add(step);
+    if (known === undefined) merged.push({ ran, steps: new Set(ran.steps) });
+    else for (const step of ran.steps) known.steps.add(step);
   }
-  return merged.map(({ ran, steps }) => ({ ...ran, steps: [...steps].sort((one, other) => one - other) }));
+  const ascending = (one: number, other: number): number => one - other;
+  return merged.map(({ ran, steps }) => runImageOf(ran, [...steps].sort(ascending)));
+}
+
+/** Names each field, because the operator calls it for every step, and a spread with a further field is slow. */
+export function runImageOf({ pool, image, release }: RanImage, steps: number[]): RunImage {
+  return { pool, image, release, steps };
 }
 
 /** Truncates images to what is stored. */

@@ -13,26 +13,26 @@ function withDamaged(...damaged: number[]) {
   return { ...tasks, extract_features };
 }
 
-test('the ML pipeline example trains a good model from its eight data files', async () => {
+test('the pipeline trains a good model from its eight files', async () => {
   const run = await runWorkflow(pipeline, { tasks });
   expect(run.state).toBe('Succeeded');
   expect(run.result).toMatchObject({ rows: 47, beatsBaseline: true });
   expect(run.callsOf('extract_features')).toHaveLength(4);
 });
 
-test('the ML pipeline example leaves out a single damaged batch of data', async () => {
+test('the pipeline leaves out a single damaged batch', async () => {
   const run = await runWorkflow(pipeline, { tasks: withDamaged(0) });
   expect(run).toMatchObject({ state: 'Succeeded', result: { rows: 35 } });
 });
 
-test("the ML pipeline example fails and trains nothing if two batches of one city's data are damaged", async () => {
+test('two damaged batches of a city fail the pipeline, and nothing is trained', async () => {
   const run = await runWorkflow(pipeline, { tasks: withDamaged(0, 2) });
   expect(run.state).toBe('Failed');
   expect(run.failures.map(({ type }) => type)).toContain('TooManyFailures');
   expect(run.callsOf('train_model')).toEqual([]);
 });
 
-test('the ML pipeline example completes a two-hour training in simulated time, without making the test wait', async () => {
+test('the pipeline waits for a two-hour training, without making the test wait', async () => {
   const train_model: typeof tasks.train_model = async (dataset, options) => {
     await sleep('2h');
     return tasks.train_model(dataset, options);

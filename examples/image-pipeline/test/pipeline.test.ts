@@ -6,7 +6,7 @@ import * as images from '../src/images.ts';
 
 const pipeline = new URL('../workflow.yaml', import.meta.url);
 
-await test('the image pipeline example makes a WebP thumbnail, even if the database is unavailable at first', async () => {
+await test('the pipeline makes a WebP thumbnail, even if the database is unavailable at first', async () => {
   let attempts = 0;
   // This replaces the only task that needs a database.
   const notify = async (thumbnail: Uint8Array, user: string) => {
