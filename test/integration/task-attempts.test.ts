@@ -219,169 +219,158 @@ test('Prometheus metrics count each task attempt under the name of its task', as
   expect(text).toContain('arpeggio_task_record_gaps_total{namespace="shop"} 0\n');
 });
 
-describe.concurrent(
-  'the diagnosis of a growing queue or a failing worker pool names the cause:',
-  { timeout: 600_000 },
-  () => {
-    const app = new URL('celery/attempts.py', import.meta.url).pathname;
-    // A cause needs 20 s of evidence after the worker has started, and each attempt starts the plugin twice.
-    const slowly = { timeout: 180_000, interval: 2_000 };
-    const kubectl = (...words: string[]): Promise<string> => kubectlOf(cluster)(words);
+describe.concurrent('the diagnosis of a growing queue names its cause:', { timeout: 600_000 }, () => {
+  const app = new URL('celery/attempts.py', import.meta.url).pathname;
+  // A cause needs 20 s of evidence after the worker has started, and each attempt starts the plugin twice.
+  const slowly = { timeout: 180_000, interval: 2_000 };
+  const kubectl = (...words: string[]): Promise<string> => kubectlOf(cluster)(words);
 
-    /** Creates the queue `celery` and the pool `cpu`, whose one pod is only simulated. */
-    async function openPool(namespace: string, db: number, queueSpec: object = {}, keys = {}): Promise<void> {
-      const space = await openTestNamespace(cluster.api, namespace, redis.connection(db), keys);
-      await space.create('TaskQueue', 'celery', queueSpec);
-      await space.create('WorkerPool', 'cpu', { queues: ['celery'], image: 'app:1', replicas: 1, concurrency: 2 });
-    }
+  /** Creates the queue `celery` and the pool `cpu`, whose one pod is only simulated. */
+  async function openPool(namespace: string, db: number, queueSpec: object = {}, keys = {}): Promise<void> {
+    const space = await openTestNamespace(cluster.api, namespace, redis.connection(db), keys);
+    await space.create('TaskQueue', 'celery', queueSpec);
+    await space.create('WorkerPool', 'cpu', { queues: ['celery'], image: 'app:1', replicas: 1, concurrency: 2 });
+  }
 
-    /** Returns the options with which a process stands in for the pod that has this image. */
-    async function asPod(namespace: string, image = 'app:1') {
-      type Pod = { metadata: { name: string; uid: string }; spec: { containers: { image: string }[] } };
-      const { metadata } = await vi.waitUntil(async () => {
-        const { items } = (await cluster.api.expect('GET', `/api/v1/namespaces/${namespace}/pods`)) as { items: Pod[] };
-        return items.find(({ spec }) => spec.containers[0]?.image === image);
-      }, patiently);
-      const env = { ARPEGGIO_POD_NAME: metadata.name, ARPEGGIO_POD_NAMESPACE: namespace };
-      return { podUid: metadata.uid, concurrency: 2, env };
-    }
+  /** Returns the options with which a process stands in for the pod that has this image. */
+  async function asPod(namespace: string, image = 'app:1') {
+    type Pod = { metadata: { name: string; uid: string }; spec: { containers: { image: string }[] } };
+    const { metadata } = await vi.waitUntil(async () => {
+      const { items } = (await cluster.api.expect('GET', `/api/v1/namespaces/${namespace}/pods`)) as { items: Pod[] };
+      return items.find(({ spec }) => spec.containers[0]?.image === image);
+    }, patiently);
+    const env = { ARPEGGIO_POD_NAME: metadata.name, ARPEGGIO_POD_NAMESPACE: namespace };
+    return { podUid: metadata.uid, concurrency: 2, env };
+  }
 
-    /** Waits for the diagnosis, and returns what `why` says once `doctor` has objected with the same cause. */
-    async function untilDiagnosed(namespace: string, cause: string): Promise<string> {
-      await vi.waitFor(async () => {
-        const queue = await readObject(cluster.api, 'TaskQueue', namespace, 'celery');
-        expect(JSON.stringify(queue.status)).toContain(`"${cause}"`);
-      }, slowly);
-      return vi.waitFor(async () => {
-        const findings = JSON.parse((await plugin('doctor', '-n', namespace, '-o', 'json')).stdout) as object[];
-        expect(findings).toContainEqual(expect.objectContaining({ about: 'queue/celery', state: 'Bad', cause }));
-        const { stdout } = await plugin('why', 'queue/celery', 'pool/cpu', '-n', namespace);
-        expect(JSON.stringify([findings, stdout])).not.toMatch(/too small|--replicas|"Good","cause":"KeyLimit"/);
-        const metrics = await (await fetch(`http://127.0.0.1:${operator.metricsPort ?? 0}/metrics`)).text();
-        expect(metrics).toContain(`{namespace="${namespace}",kind="TaskQueue",name="celery",cause="${cause}"} 1`);
-        return stdout;
-      }, slowly);
-    }
+  /** Waits for the diagnosis, and returns what `why` says once `doctor` has objected with the same cause. */
+  async function untilDiagnosed(namespace: string, cause: string): Promise<string> {
+    await vi.waitFor(async () => {
+      const queue = await readObject(cluster.api, 'TaskQueue', namespace, 'celery');
+      expect(JSON.stringify(queue.status)).toContain(`"${cause}"`);
+    }, slowly);
+    return vi.waitFor(async () => {
+      const findings = JSON.parse((await plugin('doctor', '-n', namespace, '-o', 'json')).stdout) as object[];
+      expect(findings).toContainEqual(expect.objectContaining({ about: 'queue/celery', state: 'Bad', cause }));
+      const { stdout } = await plugin('why', 'queue/celery', 'pool/cpu', '-n', namespace);
+      expect(JSON.stringify([findings, stdout])).not.toMatch(/too small|--replicas|"Good","cause":"KeyLimit"/);
+      const metrics = await (await fetch(`http://127.0.0.1:${operator.metricsPort ?? 0}/metrics`)).text();
+      expect(metrics).toContain(`{namespace="${namespace}",kind="TaskQueue",name="celery",cause="${cause}"} 1`);
+      return stdout;
+    }, slowly);
+  }
 
-    test('a hung task that blocks other tasks with the same concurrency key', async ({ expect, onTestFinished }) => {
-      await openPool('hung', 3, { perKey: { key: 'args[0]', maxInFlight: 1 } });
-      const connection = redis.connection(3);
-      const worker = await startLaunched({ app, connection, pool: 'threads', ...(await asPod('hung')) });
-      onTestFinished(() => worker.stop(0).then(() => undefined));
-      await redis.client({ db: 3 }).set('open:quick', 1);
-      for (let at = 0; at < 20; at += 1) await send('celery', 'wait', ['acme', 'quick'], 3);
-      const hung = await send('celery', 'wait', ['acme', 'never'], 3);
-      const behind = await send('celery', 'wait', ['acme', 'quick'], 3);
-      const named = new RegExp(
-        `task wait ${hung} has been running for over .* usually takes .*\nTry: .* tasks show ${hung} `,
-      );
-      expect(await untilDiagnosed('hung', 'TaskOverdue')).toMatch(named);
-      expect((await plugin('why', `task/${behind}`, '-n', 'hung')).stdout).toMatch(named);
-    });
-
-    test('a storm of task retries on RabbitMQ', async ({ expect, onTestFinished }) => {
-      const options = { app, connection: withBroker(redis.connection(4), rabbit.url) };
-      await openPool('storm', 4, {}, options.connection);
-      const worker = await startLaunched({ ...options, pool: 'threads', ...(await asPod('storm')) });
-      onTestFinished(() => worker.stop(0).then(() => undefined));
-      await runPython(options, 'import attempts\nfor _ in range(30): attempts.webhook.delay()');
-      expect(await untilDiagnosed('storm', 'RetryStorm')).toMatch(
-        /task webhook keeps being retried: .*ConnectionError\('429 Too Many Requests'\).*\nTry: .* failures --task webhook/,
-      );
-      expect(await kubectl('get', 'taskqueue', 'celery', '-n', 'storm', '-o', 'yaml')).not.toContain('Too Many');
-    });
-
-    test('a task that multiplies by sending itself twice', async ({ onTestFinished, expect }) => {
-      const options = { app, connection: redis.connection(6) };
-      await openPool('loop', 6);
-      const worker = await startLaunched({ ...options, pool: 'threads', ...(await asPod('loop')) });
-      onTestFinished(() => worker.stop(0).then(() => undefined));
-      await send('celery', 'poll', [], 6);
-      expect(await untilDiagnosed('loop', 'TaskLoop')).toMatch(/task poll sends itself more than once/);
-    });
-
-    async function untilOutOfMemory(namespace: string): Promise<string> {
-      await vi.waitFor(async () => {
-        const queue = await readObject(cluster.api, 'TaskQueue', namespace, 'celery');
-        expect(JSON.stringify(queue.status)).toContain('"OutOfMemory"');
-      }, slowly);
-      return (await plugin('why', 'queue/celery', '-n', namespace)).stdout;
-    }
-
-    /** Starts a prefork worker in 256Mi, and returns the function that ends it. */
-    async function launchLimited(namespace: string, db: number): Promise<() => Promise<void>> {
-      await openPool(namespace, db);
-      const connection = redis.connection(db);
-      const worker = await launchCelery({ app, connection, ...(await asPod(namespace)), concurrency: 1 });
-      const { processesFile, remove } = createMemoryLimit(256);
-      writeFileSync(processesFile, String(worker.pid));
-      return remove;
-    }
-
-    test.runIf(canLimitMemory())('a Celery task that leaks memory', async ({ onTestFinished, expect }) => {
-      onTestFinished(await launchLimited('leak', 7));
-      for (let at = 0; at < 60; at += 1) await send('celery', 'leak', [4], 7);
-      expect(await untilOutOfMemory('leak')).toMatch(
-        /limit 256Mi.* memory grew from \d+Mi to 2\d\dMi over \d\d tasks, mostly after task leak, .*maxMemoryPerChild/,
-      );
-    });
-
-    test.runIf(canLimitMemory())(
-      'one large input that takes a Celery task over the memory limit',
-      async ({ onTestFinished, expect }) => {
-        onTestFinished(await launchLimited('input', 8));
-        for (let at = 0; at < 30; at += 1) await send('celery', 'load', [4], 8);
-        const large = await send('celery', 'load', [400], 8);
-        expect(await untilOutOfMemory('input')).toMatch(
-          new RegExp(`memory was steady at \\d+Mi, and task load ${large} took it over the limit: raise`),
-        );
-      },
+  test('a hung task that blocks other tasks with the same concurrency key', async ({ expect, onTestFinished }) => {
+    await openPool('hung', 3, { perKey: { key: 'args[0]', maxInFlight: 1 } });
+    const connection = redis.connection(3);
+    const worker = await startLaunched({ app, connection, pool: 'threads', ...(await asPod('hung')) });
+    onTestFinished(() => worker.stop(0).then(() => undefined));
+    await redis.client({ db: 3 }).set('open:quick', 1);
+    for (let at = 0; at < 20; at += 1) await send('celery', 'wait', ['acme', 'quick'], 3);
+    const hung = await send('celery', 'wait', ['acme', 'never'], 3);
+    const behind = await send('celery', 'wait', ['acme', 'quick'], 3);
+    const named = new RegExp(
+      `task wait ${hung} has been running for over .* usually takes .*\nTry: .* tasks show ${hung} `,
     );
+    expect(await untilDiagnosed('hung', 'TaskOverdue')).toMatch(named);
+    expect((await plugin('why', `task/${behind}`, '-n', 'hung')).stdout).toMatch(named);
+  });
 
-    test.runIf(canLimitMemory())('a TypeScript task that leaks memory', async ({ onTestFinished, expect }) => {
-      await openPool('buffers', 9);
-      const [{ env, podUid }, connection] = [await asPod('buffers'), redis.connection(9)];
-      const { processesFile, remove } = createMemoryLimit(256);
-      onTestFinished(remove);
-      const join = `import fs from 'node:fs'; fs.writeFileSync('${processesFile}', String(process.pid))`;
-      const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(join)}`;
-      await startWorker({
-        connection,
-        podUid,
-        concurrency: 1,
-        tasks: new URL('worker/leaking-tasks.ts', import.meta.url).pathname,
-        env: { ...env, ARPEGGIO_POOL: 'cpu', ARPEGGIO_OWN_PROCESS: 'true', NODE_OPTIONS },
-      });
-      for (let at = 0; at < 70; at += 1) await send('celery', 'leak', [4], 9);
-      expect(await untilOutOfMemory('buffers')).toMatch(/memory grew from \d+Mi to 2\d\dMi .* mostly after task leak/);
-    });
-
-    // The load of the other cases would prolong the attempts whose average this one checks.
-    test(
-      'a new release of the workers that made a task slower',
-      { concurrent: false },
-      async ({ expect, onTestFinished }) => {
-        const release = async (image: string, tasks: number, ms: number): Promise<WorkerProcess> => {
-          const [{ env, ...pod }, connection] = [await asPod('slower', image), redis.connection(5)];
-          const options = { ...pod, connection, tasks: new URL('tasks', import.meta.url).pathname, queues: 'celery' };
-          const worker = await startWorker({ ...options, env: { ...env, ARPEGGIO_POOL: 'cpu' } });
-          onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
-          for (let at = 0; at < tasks; at += 1) await send('celery', 'slow', [ms], 5);
-          return worker;
-        };
-        await openPool('slower', 5);
-        const first = await release('app:1', 20, 100);
-        await expect.poll(() => list('slower', 'tasksummaries'), slowly).toMatchObject([{ succeeded: 20 }]);
-        await first.stop('SIGTERM');
-        await kubectl('patch', 'workerpool', 'cpu', '-n', 'slower', '--type=merge', '-p', '{"spec":{"image":"app:2"}}');
-        await release('app:2', 100, 2_000);
-        expect(await untilDiagnosed('slower', 'TaskSlower')).toMatch(
-          /task slow got slower, from \d+ms to 2\S* on average, with release app:2.*\nTry: .* summary --task slow/,
-        );
-      },
+  test('a storm of task retries on RabbitMQ', async ({ expect, onTestFinished }) => {
+    const options = { app, connection: withBroker(redis.connection(4), rabbit.url) };
+    await openPool('storm', 4, {}, options.connection);
+    const worker = await startLaunched({ ...options, pool: 'threads', ...(await asPod('storm')) });
+    onTestFinished(() => worker.stop(0).then(() => undefined));
+    await runPython(options, 'import attempts\nfor _ in range(30): attempts.webhook.delay()');
+    expect(await untilDiagnosed('storm', 'RetryStorm')).toMatch(
+      /task webhook keeps being retried: .*ConnectionError\('429 Too Many Requests'\).*\nTry: .* failures --task webhook/,
     );
-  },
-);
+    expect(await kubectl('get', 'taskqueue', 'celery', '-n', 'storm', '-o', 'yaml')).not.toContain('Too Many');
+  });
+
+  test('a task that multiplies by sending itself twice', async ({ onTestFinished, expect }) => {
+    const options = { app, connection: redis.connection(6) };
+    await openPool('loop', 6);
+    const worker = await startLaunched({ ...options, pool: 'threads', ...(await asPod('loop')) });
+    onTestFinished(() => worker.stop(0).then(() => undefined));
+    await send('celery', 'poll', [], 6);
+    expect(await untilDiagnosed('loop', 'TaskLoop')).toMatch(/task poll sends itself more than once/);
+  });
+
+  async function untilOutOfMemory(namespace: string): Promise<string> {
+    await vi.waitFor(async () => {
+      const queue = await readObject(cluster.api, 'TaskQueue', namespace, 'celery');
+      expect(JSON.stringify(queue.status)).toContain('"OutOfMemory"');
+    }, slowly);
+    return (await plugin('why', 'queue/celery', '-n', namespace)).stdout;
+  }
+
+  /** Starts a prefork worker in 256Mi, and returns the function that ends it. */
+  async function launchLimited(namespace: string, db: number): Promise<() => Promise<void>> {
+    await openPool(namespace, db);
+    const connection = redis.connection(db);
+    const worker = await launchCelery({ app, connection, ...(await asPod(namespace)), concurrency: 1 });
+    const { processesFile, remove } = createMemoryLimit(256);
+    writeFileSync(processesFile, String(worker.pid));
+    return remove;
+  }
+
+  test.runIf(canLimitMemory())('a Celery task that leaks memory', async ({ onTestFinished, expect }) => {
+    onTestFinished(await launchLimited('leak', 7));
+    for (let at = 0; at < 60; at += 1) await send('celery', 'leak', [4], 7);
+    expect(await untilOutOfMemory('leak')).toMatch(
+      /limit 256Mi.* memory grew from \d+Mi to 2\d\dMi over \d\d tasks, mostly after task leak, .*maxMemoryPerChild/,
+    );
+  });
+
+  test.runIf(canLimitMemory())('a huge input of a Celery task', async ({ onTestFinished, expect }) => {
+    onTestFinished(await launchLimited('input', 8));
+    for (let at = 0; at < 30; at += 1) await send('celery', 'load', [4], 8);
+    const large = await send('celery', 'load', [400], 8);
+    expect(await untilOutOfMemory('input')).toMatch(
+      new RegExp(`memory was steady at \\d+Mi, and task load ${large} took it over the limit: raise`),
+    );
+  });
+
+  test.runIf(canLimitMemory())('a TypeScript task that leaks memory', async ({ onTestFinished, expect }) => {
+    await openPool('buffers', 9);
+    const [{ env, podUid }, connection] = [await asPod('buffers'), redis.connection(9)];
+    const { processesFile, remove } = createMemoryLimit(256);
+    onTestFinished(remove);
+    const join = `import fs from 'node:fs'; fs.writeFileSync('${processesFile}', String(process.pid))`;
+    const NODE_OPTIONS = `--import=data:text/javascript,${encodeURIComponent(join)}`;
+    await startWorker({
+      connection,
+      podUid,
+      concurrency: 1,
+      tasks: new URL('worker/leaking-tasks.ts', import.meta.url).pathname,
+      env: { ...env, ARPEGGIO_POOL: 'cpu', ARPEGGIO_OWN_PROCESS: 'true', NODE_OPTIONS },
+    });
+    for (let at = 0; at < 70; at += 1) await send('celery', 'leak', [4], 9);
+    expect(await untilOutOfMemory('buffers')).toMatch(/memory grew from \d+Mi to 2\d\dMi .* mostly after task leak/);
+  });
+
+  // The load of the other cases would prolong the attempts whose average this one checks.
+  test('a release that made a task slower', { concurrent: false }, async ({ expect, onTestFinished }) => {
+    const release = async (image: string, tasks: number, ms: number): Promise<WorkerProcess> => {
+      const [{ env, ...pod }, connection] = [await asPod('slower', image), redis.connection(5)];
+      const options = { ...pod, connection, tasks: new URL('tasks', import.meta.url).pathname, queues: 'celery' };
+      const worker = await startWorker({ ...options, env: { ...env, ARPEGGIO_POOL: 'cpu' } });
+      onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
+      for (let at = 0; at < tasks; at += 1) await send('celery', 'slow', [ms], 5);
+      return worker;
+    };
+    await openPool('slower', 5);
+    const first = await release('app:1', 20, 100);
+    await expect.poll(() => list('slower', 'tasksummaries'), slowly).toMatchObject([{ succeeded: 20 }]);
+    await first.stop('SIGTERM');
+    await kubectl('patch', 'workerpool', 'cpu', '-n', 'slower', '--type=merge', '-p', '{"spec":{"image":"app:2"}}');
+    await release('app:2', 100, 2_000);
+    expect(await untilDiagnosed('slower', 'TaskSlower')).toMatch(
+      /task slow got slower, from \d+ms to 2\S* on average, with release app:2.*\nTry: .* summary --task slow/,
+    );
+  });
+});
 
 test('a restarted operator counts the task attempts that ended while it was down, and lists the task of a deleted pod as Lost', async () => {
   const taskId = await send('lab', 'slow', [600_000]);

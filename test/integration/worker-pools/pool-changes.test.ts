@@ -82,10 +82,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     await expect.poll(lab.uids, patiently).toHaveLength(4);
   });
 
-  test('at a full ResourceQuota removes its idle pod first to make room, and completes its rollout', async ({
-    expect,
-    onTestFinished,
-  }) => {
+  test('at a full quota removes its idle pod to make room for a rollout', async ({ expect, onTestFinished }) => {
     const lab = await openPool({ expect, onTestFinished }, { replicas: 3, ...cpu('100m') }, '300m');
     await expect.poll(lab.running, patiently).toEqual(Array(3).fill('shop:1'));
     const [idle, ...busy] = await lab.uids();
@@ -104,10 +101,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     await expect.poll(strategy, patiently).toEqual({ maxSurge: '25%', maxUnavailable: '25%' });
   });
 
-  test('that requests more pods than its ResourceQuota allows still completes a rollout', async ({
-    expect,
-    onTestFinished,
-  }) => {
+  test('that wants more pods than its quota allows completes a rollout', async ({ expect, onTestFinished }) => {
     const lab = await openPool({ expect, onTestFinished }, { replicas: 10, ...cpu('100m') }, '200m');
     await expect.poll(lab.running, patiently).toEqual(['shop:1', 'shop:1']);
     await lab.change({ image: 'shop:2' });
@@ -241,10 +235,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     },
   );
 
-  test('with adaptive autoscaling reports a full ResourceQuota as the reason why it cannot scale up', async ({
-    expect,
-    onTestFinished,
-  }) => {
+  test('with adaptive scaling reports that a full quota stops its growth', async ({ expect, onTestFinished }) => {
     const autoscaling = { policy: 'Adaptive', maxReplicas: 3 };
     const lab = await openPool({ expect, onTestFinished }, { autoscaling, ...cpu('100m') }, '100m');
     await lab.redis.lpush('work', '{}', '{}', '{}', '{}');
@@ -252,10 +243,7 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
     await expect.poll(obstacle, patiently).toContain('ResourceQuota');
   });
 
-  test('stops reporting the error of an earlier pod template once the template has changed', async ({
-    expect,
-    onTestFinished,
-  }) => {
+  test('reports only the error of its current pod template', async ({ expect, onTestFinished }) => {
     const celery = { runtime: 'Celery', celery: { app: 'shop', beat: { resources: {} } } };
     const lab = await openPool({ expect, onTestFinished }, { replicas: 1, ...celery, ...unpullable }, '1');
     const messages = async () => JSON.stringify((await lab.pool()).status?.conditions);
@@ -276,97 +264,91 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
   });
 });
 
-describe.for(['the chart', '0.7.0'])(
-  'when the operator has the RBAC role of %s, a WorkerPool',
-  { timeout: 600_000 },
-  (role) => {
-    const isOld = role === '0.7.0';
-    const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
+describe.for(['the chart', '0.7.0'])('with the RBAC role of %s, a pool', { timeout: 600_000 }, (role) => {
+  const isOld = role === '0.7.0';
+  const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
 
-    beforeAll(async () => {
-      if (!isOld) return undefined;
-      const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
-      const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
-      const setRules = (some: object[]) =>
-        cluster.api.call('PATCH', path, { rules: some }, 'application/merge-patch+json');
-      await setRules(rules.filter(({ resources }) => !resources.join().includes('scale')));
-      return () => setRules(rules);
-    });
+  beforeAll(async () => {
+    if (!isOld) return undefined;
+    const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
+    const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
+    const setRules = (some: object[]) =>
+      cluster.api.call('PATCH', path, { rules: some }, 'application/merge-patch+json');
+    await setRules(rules.filter(({ resources }) => !resources.join().includes('scale')));
+    return () => setRules(rules);
+  });
 
-    test.concurrent.for([
-      { reason: 'DeploymentRefused', change: { resources: { requests: { memmory: '1Gi' } }, verifyTemplate: true } },
-      { reason: 'LabelNotAllowed', change: { podLabels: { team: 'shop' } } },
-    ])(
-      'keeps scaling with its previous pod template after a change fails with $reason',
-      async ({ reason, change }, { expect, onTestFinished }) => {
-        const lab = await openPool({ expect, onTestFinished }, { autoscaling });
-        await lab.until('ScaledToZero');
-        await lab.change({ image: 'shop:2', ...change });
-        await lab.until(reason);
-        await lab.redis.lpush('work', '{}', '{}');
-        await expect.poll(lab.running, patiently).toEqual(['shop:1', 'shop:1']);
-        await lab.redis.del('work');
-        await expect.poll(lab.running, patiently).toEqual([]);
-        expect(whyPool(await lab.pool()).sentence).toMatch(
-          /^WorkerPool cpu keeps scaling with its previous pod template/,
-        );
-      },
-    );
-
-    test.concurrent(`${isOld ? 'names the missing permission' : 'keeps scaling'} if an admission policy forbids updates of its Deployment`, async ({
-      expect,
-      onTestFinished,
-    }) => {
+  test.concurrent.for([
+    { reason: 'DeploymentRefused', change: { resources: { requests: { memmory: '1Gi' } }, verifyTemplate: true } },
+    { reason: 'LabelNotAllowed', change: { podLabels: { team: 'shop' } } },
+  ])(
+    'keeps scaling with its previous pod template after a change fails with $reason',
+    async ({ reason, change }, { expect, onTestFinished }) => {
       const lab = await openPool({ expect, onTestFinished }, { autoscaling });
       await lab.until('ScaledToZero');
-      const { name } = lab.space;
-      const matchConstraints = {
-        namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
-        resourceRules: [
-          { apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments'] },
-        ],
-      };
-      const specs = {
-        policies: { matchConstraints, validations: [{ expression: "'team' in object.metadata.labels" }] },
-        policybindings: { policyName: name, validationActions: ['Deny'] },
-      };
-      for (const [plural, spec] of Object.entries(specs)) {
-        const path = `/apis/admissionregistration.k8s.io/v1/validatingadmission${plural}`;
-        await cluster.api.expect('POST', path, { metadata: { name }, spec });
-        onTestFinished(() => cluster.api.expect('DELETE', `${path}/${name}`).then(() => undefined));
-      }
-      const update = () => lab.kubectl('label deployment cpu a=b --dry-run=server').catch(String);
-      await expect.poll(update, patiently).toContain('denied');
+      await lab.change({ image: 'shop:2', ...change });
+      await lab.until(reason);
       await lab.redis.lpush('work', '{}', '{}');
-      await expect
-        .poll(lab.message, patiently)
-        .toMatch(isOld ? /cannot be resized.*deployments\/scale/ : /keeps scaling/);
-      await expect.poll(lab.running, patiently).toEqual(isOld ? [] : ['shop:1', 'shop:1']);
+      await expect.poll(lab.running, patiently).toEqual(['shop:1', 'shop:1']);
       await lab.redis.del('work');
       await expect.poll(lab.running, patiently).toEqual([]);
-    });
+      expect(whyPool(await lab.pool()).sentence).toMatch(
+        /^WorkerPool cpu keeps scaling with its previous pod template/,
+      );
+    },
+  );
 
-    test.concurrent('reports a HorizontalPodAutoscaler that also scales its Deployment, and does not override that autoscaler', async ({
-      expect,
-      onTestFinished,
-    }) => {
-      const lab = await openPool({ expect, onTestFinished }, { replicas: 2 });
-      const replicas = async () => (await lab.deployment()).spec?.replicas;
-      const findings = async () => findTroubles({ pools: [await lab.pool()] }).map(({ why }) => why.command);
-      await lab.until('Ready');
-      await lab.kubectl('scale deployment cpu --replicas=1');
-      await expect.poll(replicas, patiently).toBe(2);
-      await lab.kubectl('autoscale deployment cpu --name=leftover --max=1');
-      const command = isOld ? 'get horizontalpodautoscalers' : 'delete horizontalpodautoscaler leftover';
-      await expect.poll(findings, patiently).toEqual([`kubectl ${command} -n ${lab.space.name}`]);
-      expect([await replicas(), (await lab.pool()).status?.why]).toEqual([1, 'OtherScaler']);
-      if (isOld) return;
-      await lab.kubectl(command);
-      await expect.poll(replicas, patiently).toBe(2);
-      await expect.poll(findings, patiently).toEqual([]);
-    });
-  },
-);
+  test.concurrent(`${isOld ? 'names the missing permission' : 'keeps scaling'} if an admission policy forbids updates of its Deployment`, async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const lab = await openPool({ expect, onTestFinished }, { autoscaling });
+    await lab.until('ScaledToZero');
+    const { name } = lab.space;
+    const matchConstraints = {
+      namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': name } },
+      resourceRules: [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['UPDATE'], resources: ['deployments'] }],
+    };
+    const specs = {
+      policies: { matchConstraints, validations: [{ expression: "'team' in object.metadata.labels" }] },
+      policybindings: { policyName: name, validationActions: ['Deny'] },
+    };
+    for (const [plural, spec] of Object.entries(specs)) {
+      const path = `/apis/admissionregistration.k8s.io/v1/validatingadmission${plural}`;
+      await cluster.api.expect('POST', path, { metadata: { name }, spec });
+      onTestFinished(() => cluster.api.expect('DELETE', `${path}/${name}`).then(() => undefined));
+    }
+    const update = () => lab.kubectl('label deployment cpu a=b --dry-run=server').catch(String);
+    await expect.poll(update, patiently).toContain('denied');
+    await lab.redis.lpush('work', '{}', '{}');
+    await expect
+      .poll(lab.message, patiently)
+      .toMatch(isOld ? /cannot be resized.*deployments\/scale/ : /keeps scaling/);
+    await expect.poll(lab.running, patiently).toEqual(isOld ? [] : ['shop:1', 'shop:1']);
+    await lab.redis.del('work');
+    await expect.poll(lab.running, patiently).toEqual([]);
+  });
+
+  test.concurrent('reports a HorizontalPodAutoscaler that also scales its Deployment, and does not override that autoscaler', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const lab = await openPool({ expect, onTestFinished }, { replicas: 2 });
+    const replicas = async () => (await lab.deployment()).spec?.replicas;
+    const findings = async () => findTroubles({ pools: [await lab.pool()] }).map(({ why }) => why.command);
+    await lab.until('Ready');
+    await lab.kubectl('scale deployment cpu --replicas=1');
+    await expect.poll(replicas, patiently).toBe(2);
+    await lab.kubectl('autoscale deployment cpu --name=leftover --max=1');
+    const command = isOld ? 'get horizontalpodautoscalers' : 'delete horizontalpodautoscaler leftover';
+    await expect.poll(findings, patiently).toEqual([`kubectl ${command} -n ${lab.space.name}`]);
+    expect([await replicas(), (await lab.pool()).status?.why]).toEqual([1, 'OtherScaler']);
+    if (isOld) return;
+    await lab.kubectl(command);
+    await expect.poll(replicas, patiently).toBe(2);
+    await expect.poll(findings, patiently).toEqual([]);
+  });
+});
 
 describe("a WorkerPool's broker connection Secret", { timeout: 600_000 }, () => {
   type Lab = Awaited<ReturnType<typeof openPool>>;
