@@ -14,7 +14,7 @@ import { redisFixture } from '../support/redis/fixture.ts';
 import { otherServerPath, otherServers } from '../support/redis/other-servers.ts';
 import { openRedisRunStore } from '../support/runs/run-stores.ts';
 import { brokerSuite } from '../conformance/broker/broker-suite.ts';
-import { endStepsSuite } from '../conformance/sent-canvases/end-steps-suite.ts';
+import { endStepsSuite } from '../conformance/worker-driven-runs/end-steps-suite.ts';
 import { resultStoreSuite } from '../conformance/stores/result-store-suite.ts';
 import { runStoreSuite } from '../conformance/run-store/run-store-suite.ts';
 

@@ -8,8 +8,8 @@ import { LiveCanvasRuns } from '#operator/canvas-runs/live-canvas-runs.ts';
 import type { CanvasRunOptions } from '#operator/canvas-runs/canvas-run-options.ts';
 import { CanvasRunRegistry } from '#operator/canvas-runs/canvas-run-registry.ts';
 import { newCanvasRunUid, connectionTagOf } from '#operator/canvas-runs/canvas-run-uid.ts';
-import { MemoryCanvasRunStore } from '../../../../tools/simulation/stores/memory-canvas-run-store.ts';
-import { emptyCanvasRunData } from '../../../../tools/simulation/stores/canvas-run-data.ts';
+import { MemoryCanvasRunStore } from '../../../tools/simulation/stores/memory-canvas-run-store.ts';
+import { emptyCanvasRunData } from '../../../tools/simulation/stores/canvas-run-data.ts';
 
 const queueIn = (namespace: string): TaskQueue =>
   ({
