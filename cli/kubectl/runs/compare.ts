@@ -1,6 +1,7 @@
 // The `kubectl arpeggio compare` command: prints the items of a run's map beside their results, as a table. For a
 // template or a schedule, it prints the past runs.
 import { parseJson } from '#core/base/json-text.ts';
+import { nearestWord } from '#core/base/nearest-word.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import {
   buildRunTable,
@@ -11,17 +12,18 @@ import {
   type Plot,
   type RunTable,
 } from '#core/comparison/run-table.ts';
+import { sortValueRows, type ValueRow, type ValueTable } from '#core/comparison/value-table.ts';
 import type { MapResultFields } from '#core/resources/queue-contents/map-result.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath, collectionPath } from '#io/kube/resource.ts';
 import { Unusable } from '../../exit-code.ts';
 import { findWorkflow } from '../find-objects.ts';
-import { textOption, type Invocation } from '../invocation.ts';
+import { textOption, isSet, type Invocation } from '../invocation.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
-import { outputFormatOf } from '../print-objects.ts';
+import { outputFormatOf, printValue } from '../print-objects.ts';
+import { printTable, type Column } from '../table.ts';
 import { parseObjectReference } from './control-commands.ts';
 import { pastWorkflows } from './find-past-run.ts';
-import { printValueTable } from './print-value-table.ts';
 import { dataResources } from './read-run.ts';
 
 const plotRows = 9;
@@ -105,4 +107,32 @@ function plotLines(name: string, { points, lowest, highest }: Plot): readonly st
     `${' '.repeat(width)} └${'─'.repeat(plotColumns)}`,
     plainLine(`${' '.repeat(width + 2)}${from}${to.padStart(plotColumns - from.length)}`),
   ];
+}
+
+/**
+ * Prints a table of inputs and results for `kubectl arpeggio compare`, in the order that its options select.
+ * `labelTitle` is the title of the first column, such as `ITEM`. With `-o json` or `yaml` it prints the sorted table.
+ */
+function printValueTable(call: Invocation, table: ValueTable, labelTitle: string): void {
+  const rows = sortedRows(call, table);
+  if (printValue(call, { ...table, rows })) return;
+  const columns: readonly Column<ValueRow>[] = [
+    { title: labelTitle, of: ({ label }) => label },
+    { title: 'STATE', of: ({ state }) => state },
+    ...table.columns.map(({ name }, at) => ({ title: plainLine(name), of: ({ cells }: ValueRow) => cells[at] })),
+  ];
+  printTable(rows, columns, { terminal: call.terminal, isWide: outputFormatOf(call) === 'wide' });
+  if (table.omittedColumns > 0)
+    call.terminal.err(`${table.omittedColumns} further fields are not shown, because the table has too many\n`);
+}
+
+function sortedRows(call: Invocation, table: ValueTable): readonly ValueRow[] {
+  const wanted = textOption(call, 'sort');
+  if (wanted === undefined) return table.rows;
+  const names = table.columns.map(({ name }) => name);
+  if (names.includes(wanted))
+    return sortValueRows(table, { column: names.indexOf(wanted), isDescending: !isSet(call, 'ascending') });
+  const near = nearestWord(wanted, names);
+  const hint = near === undefined ? `the columns are ${names.join(', ') || 'none'}` : `did you mean ${near}?`;
+  throw new Unusable(plainLine(`--sort is ${wanted}, but the table has no such column; ${hint}`));
 }

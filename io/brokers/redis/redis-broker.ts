@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
+import { limits } from '#core/base/limits.ts';
 import {
   controlExchange,
   encodeControlRequest,
@@ -13,7 +14,7 @@ import type { PriorityLists } from '#core/celery/queue-key.ts';
 import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
 import { withBoundedWrites, writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
-import { countWaitingLua, markWithdrawnLua, publishLua } from '../lua-scripts.ts';
+import { countWaitingLua, markWithdrawnLua, publishLua, readNewestLua } from '../lua-scripts.ts';
 import type { Broker, Publication, WorkerEnd } from '../broker.ts';
 import { BrokerKeys, MARKED_SECONDS, RETIRED_POD_TTL_SECONDS, type InFlightRecord } from '../broker-keys.ts';
 import type { TaskHolders } from '../task-holders.ts';
@@ -24,7 +25,6 @@ import { UnackedSets } from './in-flight/unacked-sets.ts';
 import { DeadWorkers } from './in-flight/dead-workers.ts';
 import { readTags, readUnackedEntries } from './in-flight/unacked-entries.ts';
 import { QueueLists } from './queue-lists.ts';
-import { readList } from './read-list.ts';
 import { RedisTaskHolderQuery } from './control/redis-task-holder-query.ts';
 import { RedisSchedule } from './redis-schedule.ts';
 import { writeRules } from './write-rules.ts';
@@ -38,6 +38,13 @@ const REMOVAL_BATCH_SIZE = 50;
  * else.
  */
 const REVOKE_BATCH_SIZE = 1_000;
+
+/** Maximum number of messages that are searched in each priority list. */
+const MAX_MESSAGES = 10_000;
+/** Maximum size of these messages. The operator accepts no reply larger than `limits.replyBytes`. */
+const MAX_BYTES = limits.replyBytes / 2;
+
+const readFirst = redisScript(readNewestLua);
 
 const publishAll = redisScript(publishLua);
 const countWaiting = redisScript(countWaitingLua);
@@ -292,4 +299,20 @@ function collectBothIds(text: string, ids: ReadonlySet<string>, found: Set<strin
 function collectId(text: string, ids: ReadonlySet<string>, found: Set<string>): void {
   const id = messageId(text);
   if (id !== undefined && ids.has(id)) found.add(id);
+}
+
+interface ListRead {
+  readonly texts: readonly string[];
+  /** Whether these are all messages of the list. */
+  readonly isWhole: boolean;
+}
+
+/**
+ * Reads the messages of a queue's list, the newest first, up to a limit in number and bytes. Throws
+ * `BrokerUnavailable`.
+ */
+async function readList(client: Redis, list: string): Promise<ListRead> {
+  const reply = await withBrokerErrors(readFirst.run(client, [list], [MAX_MESSAGES, MAX_BYTES]));
+  const [isWhole, texts] = reply as [number, string[]];
+  return { texts, isWhole: isWhole === 1 };
 }
