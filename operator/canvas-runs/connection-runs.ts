@@ -301,7 +301,7 @@ function hasFailed({ status }: StoredCanvasRun): boolean {
  * Guards against running a canvas twice after a change of leader. A CanvasRun begins in Redis, without a Workflow
  * object, and may get one later. Until that Workflow's status names the run, it looks like a new Workflow, and another
  * leader would start a second run for it. So such a Workflow waits until the operator has reloaded the live runs from
- * Redis. Tracks the Workflows for which the live runs have been reloaded.
+ * Redis.
  */
 class PromotedRunSearch {
   readonly #liveRuns: Pick<LiveCanvasRuns, 'sync' | 'store'>;

@@ -145,9 +145,8 @@ export class ResultDispatcher {
 type DeliveryPorts = Pick<RunPorts, 'broker' | 'results' | 'log' | 'payloadLimits'>;
 
 /**
- * Routes a task result from Celery's result store to the run that it belongs to. The task id encodes the run, its round
- * (one try of the run), and the step and attempt. Decodes a stored result and passes it to its run. It is ignored if
- * this engine does not drive that run, or the run is in another round.
+ * Decodes a stored result and passes it to the run that its task id names. Ignores it if this engine does not drive
+ * that run, or the run is in another round (one try of the run).
  */
 function deliver(
   { id, text }: { readonly id: string; readonly text: string },
@@ -189,9 +188,8 @@ function observationOf(
 }
 
 /**
- * Detects that Redis has lost the state of live runs, for example after a failover. A run that only waits writes
- * nothing, so it would not notice the loss by itself. Finds the runs that are missing from the store, or whose stored
- * revision is lower than the acknowledged one, and makes them reload. Throws `RunStoreUnavailable`.
+ * Makes runs reload if Redis has lost them or has an older revision, as after a failover. A run that only waits writes
+ * nothing, so it would not notice by itself. Throws `RunStoreUnavailable`.
  */
 async function markLostRunsStale(drivers: readonly RunHandle[], store: Pick<RunStore, 'revisions'>): Promise<void> {
   const known = drivers.map(({ run }) => run.rev);

@@ -8,7 +8,7 @@ import { makeNetwork, removeNetwork } from '../../tools/cluster/network.ts';
 import { claimSlot, slotOf } from '../../tools/cluster/slot.ts';
 
 /**
- * A program for dead-end.test.ts. It runs in a network namespace without any way out, and with a `/run` of its own. Its
+ * A program for network-isolation.test.ts. It runs in a network namespace without any way out, and with a `/run` of its own. Its
  * default route leads to a listener that plays the outside. It prints what happened in the story that its argument
  * names.
  */

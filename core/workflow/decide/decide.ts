@@ -366,10 +366,9 @@ function mismatch(result: JsonText, items: number | undefined): string | undefin
 type SlotsAndMaps = Pick<RunState, 'slots' | 'maps'>;
 
 /**
- * Handles a task that stops what follows it, as Celery allows: by clearing `self.request.chain` or
- * `self.request.callbacks`. The cleared steps are marked PassedOver. Returns the state changes that mark the cleared
- * steps. They are written together with the task's success, so no copy of the run's state has the success without the
- * marks.
+ * Returns the records that mark steps as PassedOver when a task has cleared `self.request.chain` or
+ * `self.request.callbacks`. They are written together with the task's success, so no copy of the run's state has the
+ * success without the marks.
  */
 function clearedByTask(plan: Plan, state: SlotsAndMaps, seen: Observation, success: SlotRecord): readonly SlotRecord[] {
   if (seen.seen !== 'Succeeded' || seen.cleared === undefined || success.slot.state !== 'Succeeded') return [];

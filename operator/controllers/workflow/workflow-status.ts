@@ -198,10 +198,9 @@ function someSlot(count: number, predicate: (slot: number) => boolean): boolean 
 }
 
 /**
- * Explains, for the status of a Workflow, why no worker takes its tasks from their queue: for example, no WorkerPool
- * serves the queue, or the pool is stuck. Returns a function that gives the cause for a task's state slot. It considers
- * only stalled queues on the home connection, and is undefined if there are none. A cause that an earlier operator
- * reported stays until this one has observed the queue long enough.
+ * Returns a function that explains why no worker takes the task in a state slot, for example because no WorkerPool
+ * serves its queue. It considers only stalled queues on the home connection, and is undefined if there are none. A
+ * cause that an earlier operator reported stays until this one has observed the queue long enough.
  */
 export function stallCauseOf(
   workflow: CachedWorkflow,

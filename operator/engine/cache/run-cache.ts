@@ -297,7 +297,6 @@ export class RunCache implements CacheObservations {
  * would begin again and group the items differently. Results of tasks that were already sent would then be attributed
  * to the wrong items. The operator notices a loss when the run's revision (a counter of its state changes) is lower in
  * Redis than in the Workflow's status. So the tasks wait until the status has a revision that includes the grouping.
- * Decides for one run which tasks (members) of its maps with grouped items may be published.
  */
 class GroupedMapGate {
   /** The revision that the members held back in this pass wait for. */
@@ -326,10 +325,7 @@ class GroupedMapGate {
   }
 }
 
-/**
- * Turns the results of succeeded tasks into entries of the result cache, and writes them to the cache store. The
- * entries for the success of a call: one, or one for each item of a chunk or batch.
- */
+/** Returns the cache entries for a call that succeeded: one, or one for each item of a chunk or batch. */
 function entriesOf(
   run: CachingRun,
   call: KeyedCall,
