@@ -42,7 +42,7 @@ export function celeryPool(name: string, spec: object, env: Record<string, strin
   });
 }
 
-/** What all situations share: a pool of each runtime, the queue `open`, a volume for values, and two more connections. */
+/** What all situations share: a pool of each runtime, the queue `open`, and three more connections. */
 export async function setScene(lab: EffectsLab, situations: readonly Situation[]): Promise<void> {
   const { namespace, stage } = lab;
   const core = `/api/v1/namespaces/${namespace}`;
@@ -50,11 +50,13 @@ export async function setScene(lab: EffectsLab, situations: readonly Situation[]
   const spec = { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } };
   await stage.api.expect('POST', `${core}/persistentvolumeclaims`, { metadata: { name: 'values' }, spec });
   const { data, type } = (await stage.api.expect('GET', `${core}/secrets/arpeggio`)) as { data: object; type: string };
-  for (const name of ['second', 'third']) {
+  for (const name of ['second', 'third', 'on-volume']) {
     const stringData = { keyPrefix: `${namespace}:${name}:`, resultKeyPrefix: `${namespace}:${name}:` };
     await stage.api.expect('POST', `${core}/secrets`, { metadata: { name }, type, data, stringData });
   }
-  await lab.kubectl('patch', 'secret', 'arpeggio', '--type=merge', '-p', '{"stringData":{"values":"volume://values"}}');
+  // A full volume is a possible cause for every long task of its connection, so it gets one of its own.
+  const withVolume = '{"stringData":{"values":"volume://values"}}';
+  await lab.kubectl('patch', 'secret', 'on-volume', '--type=merge', '-p', withVolume);
   const servedBy = (pool: string): string[] =>
     situations.flatMap(({ name, queue }) => (queue?.pool === pool ? name : []));
   await lab.apply(

@@ -196,7 +196,7 @@ export const situations: readonly Situation[] = [
   {
     name: 'full-volume',
     arrange: async (lab, name) => {
-      const queue = queueOf(name, { largeValues: { above: '64Ki' } });
+      const queue = queueOf(name, { connection: 'on-volume', largeValues: { above: '64Ki' } });
       await lab.apply(queue, celeryPool(name, { concurrency: 2 }, { VOLUME_IS_FULL: '1' }));
       await lab.applyCanvas(name, { task: 'large', queue: name, retry: { maxRetries: 9 } });
     },
