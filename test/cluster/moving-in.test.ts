@@ -185,6 +185,9 @@ test("`arpeggio can-stop` approves stopping an existing Celery Deployment only o
         --from-literal=results=$url --dry-run=client -o yaml | kubectl apply -f -`);
   const canStop = () => plugin('can-stop', 'deployment/jobs', '--pool=jobs-pool', '-n', 'shop');
   await connect(3);
+  const [copyCredentials = ''] = /^\d+\. Copy the credentials.*\n( {4}.*\n)+/m.exec(stderr) ?? [];
+  expect(copyCredentials, stderr).toContain('jobs-pool-credentials');
+  await follow(copyCredentials, yaml);
   writeFileSync(join(folder, 'jobs.yaml'), yaml);
   await shell(
     'kubectl apply -f jobs.yaml; kubectl wait -n shop --for=condition=Ready --timeout=5m workerpool/jobs-pool',
