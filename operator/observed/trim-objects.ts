@@ -81,6 +81,7 @@ export function trimWorkflow(workflow: Workflow): CachedWorkflow {
   });
 }
 
+/** Trims the metadata and the status, which a write replaces with whole ones. */
 export function trimWorkflowAgain(workflow: TrimmedWorkflow): TrimmedWorkflow {
   const status = knownStatusOf(workflow);
   return copyOf({ ...headOf(workflow), ...(status && { status: trimStatus(status) }), trimmed: workflow.trimmed });

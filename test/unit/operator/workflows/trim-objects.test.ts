@@ -63,6 +63,7 @@ test.for(
   ([, parts]) => {
     const cached = trimWorkflow(workflowWith(parts));
     expect(JSON.stringify(cached).length).toBeLessThan(1_500);
+    expect(trimWorkflowAgain(cached as TrimmedWorkflow)).toEqual(cached);
   },
 );
 
