@@ -146,7 +146,7 @@ test('a resubmitted Workflow reuses cached task results, unless the cache is byp
   expect(lab.calls('cached-1')).toHaveLength(2);
   expect((await arpeggio('cache', 'clear', '--task', 'gate')).stdout).toBe('1 cached result cleared\n');
   expect((await arpeggio('cache', 'list')).stdout).toMatch(/^TASK .*\nfickle +3 +afresh [^\n]*\n$/);
-  await arpeggio('resubmit', 'afresh', '--name', 'cleared', '--wait');
+  await arpeggio('resubmit', 'cached', '--name', 'cleared', '--wait');
   const { steps } = await lab.untilState('cleared', 'Succeeded');
   expect(steps?.map(({ cachedFrom }) => cachedFrom)).toEqual([undefined, 'afresh']);
 });
