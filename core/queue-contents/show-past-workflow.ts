@@ -17,7 +17,7 @@ export type PastWorkflow = ApiObject<'PastWorkflow'> & PastWorkflowFields;
 const uidPrefixLength = 8;
 
 /** Such as `nightly:45fd7800`. Many runs may have had the same name. */
-function pastWorkflowName({ workflow, uid }: Pick<PastSummary, 'workflow' | 'uid'>): string {
+export function pastWorkflowName({ workflow, uid }: Pick<PastSummary, 'workflow' | 'uid'>): string {
   return `${workflow}:${uid.slice(0, uidPrefixLength)}`;
 }
 

@@ -36,6 +36,7 @@ export const userRoles: readonly (readonly [role: string, resource: string, verb
   ['edit', 'workflowtasks', 'get list'],
   ['edit', 'backlogs', 'delete deletecollection'],
   ['edit', 'cacheentries', 'delete deletecollection'],
+  ['edit', 'pastworkflows', 'delete'],
   ['admin', 'taskqueues', 'create update patch delete deletecollection'],
   ['admin', 'workerpools', 'create update patch delete deletecollection'],
   ['admin', 'backlogs', 'patch'],

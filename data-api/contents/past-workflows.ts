@@ -7,6 +7,7 @@ import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow
 import type { PastRunKey } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
+import { deletePastRun, findRunToDelete } from './delete-past-run.ts';
 import type { HistoryDeps } from './history-stores.ts';
 import { findPastRun, findRunOfSource, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
@@ -17,13 +18,13 @@ const MAX_PAGE_SIZE = 10_000;
 /** A page ends after this time even if it is not full, because the API server waits only a minute for a response. */
 const PAGE_TIMEOUT_MS = 15_000;
 
-/** Lists and gets past runs. */
+/** Lists, gets and deletes past runs. */
 export class PastWorkflows implements ServedResource<PastWorkflow> {
   readonly kind = 'PastWorkflow';
   readonly plural = 'pastworkflows';
   readonly singular = 'pastworkflow';
   readonly shortNames = ['pwf'];
-  readonly verbs = ['get', 'list'] as const;
+  readonly verbs = ['get', 'list', 'delete'] as const;
   readonly schema = toOpenApiSchema(pastWorkflowSchema);
   readonly columns = pastWorkflowColumns;
   readonly #history: HistoryDeps;
@@ -56,6 +57,14 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
     const named = await findPastRun(this.#history, { namespace, name });
     const found = named ?? (name.includes(':') ? undefined : await findRunOfSource(this.#history, { namespace, name }));
     return found && showPastWorkflow(found.summary, namespace, found.details);
+  }
+
+  async canRemove(ref: ObjectRef): Promise<boolean> {
+    return (await findRunToDelete(this.#history, ref)) !== undefined;
+  }
+
+  remove(ref: ObjectRef): Promise<boolean> {
+    return deletePastRun(this.#history, ref);
   }
 }
 

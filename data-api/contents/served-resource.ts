@@ -52,6 +52,8 @@ export interface ServedResource<Item extends ApiObject = ApiObject> {
   create?(namespace: string, body: string, caller: Caller): Promise<Item>;
   /** Resolves to whether the object existed. */
   remove?(ref: ObjectRef): Promise<boolean>;
+  /** The dry run of `remove`. Default: whether `get` finds the object. */
+  canRemove?(ref: ObjectRef): Promise<boolean>;
   /** Removes many objects at once. Default: `remove` for each. */
   removeAll?(namespace: string, names: readonly string[]): Promise<unknown>;
   /** Removes the objects that match a selection, and returns them. Default: `list`, then `removeAll`. */

@@ -114,10 +114,14 @@ async function createOne(request: ApiRequest, target: RequestTarget, served: Ser
 }
 
 async function deleteOne(request: ApiRequest, served: ServedResource, ref: ObjectRef): Promise<ApiResponse> {
-  const wasThere = isDryRun(request) ? (await served.get(ref)) !== undefined : await served.remove?.(ref);
+  const wasThere = isDryRun(request) ? await canRemove(served, ref) : await served.remove?.(ref);
   if (wasThere !== true) throw notFound(served, ref);
   const details = { name: ref.name, group: dataApiGroup, kind: served.plural };
   return { body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details } };
+}
+
+async function canRemove(served: ServedResource, ref: ObjectRef): Promise<boolean> {
+  return served.canRemove?.(ref) ?? (await served.get(ref)) !== undefined;
 }
 
 /** Deletes what can be deleted, and returns a warning for each object that cannot. */

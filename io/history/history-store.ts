@@ -1,4 +1,5 @@
-// The interface for reading the history of ended runs page by page, latest first. Redis and PostgreSQL implement it.
+// The interface for reading the history of ended runs page by page, latest first, and for deleting a run. Redis and
+// PostgreSQL implement it.
 import type { PastDetails, PastSummary } from '#core/history/past-run.ts';
 
 /** A run's sort key in the history, which also serves as the paging cursor. */
@@ -30,6 +31,11 @@ export interface HistoryStore {
   pageAfter(last: PastRunKey | undefined, limit: number, hint?: RunHint): Promise<readonly StoredSummary[]>;
   /** Returns empty lists if the run is not stored. */
   details(uid: string): Promise<PastDetails>;
+  /**
+   * Replaces a run with a tombstone, because its record may be on its way to this store. Only a record that ends after
+   * `deletedAtMs`, as after `retryFailed`, replaces the tombstone. The limits of the history also apply to tombstones.
+   */
+  remove(uid: string, deletedAtMs: number): Promise<void>;
 }
 
 /** Sorts the latest run first. Ties are broken by UID, the greater one first. */

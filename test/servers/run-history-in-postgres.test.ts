@@ -2,7 +2,7 @@ import { Client } from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { encodePastRunPart } from '#core/history/past-run.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
-import type { HistoryLocation } from '#io/history/redis/redis-history.ts';
+import { redisHistoryStore, type HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readCopyBacklog, readUncopied } from '#io/history/redis/uncopied-runs.ts';
 import {
   addToPlace,
@@ -88,6 +88,20 @@ describe('the run history in PostgreSQL', () => {
     expect(await postgres.dropBefore(day, 2)).toBe(2);
     expect(await uidsIn(postgres.of('age'))).toEqual([`${60 * day}`, '3']);
     expect([await postgres.dropBefore(day, 2), await postgres.dropBefore(day, 2)]).toEqual([1, 0]);
+  });
+
+  test('does not receive a run that is deleted while it is being copied', async () => {
+    const copied = place('deleted');
+    await addToPlace(copied, { uid: 'a', endedAtMs: 40 * day }, { archive: 'Up' });
+    const { names } = await readCopyBacklog(copied);
+    const runs = await readUncopied(copied, names);
+    await postgres.prepare();
+    for (const store of [postgres.of('deleted'), redisHistoryStore(copied)]) await store.remove('a', 41 * day);
+    await postgres.add(runs);
+    expect(runs).toHaveLength(1);
+    expect(await uidsIn(postgres.of('deleted'))).toEqual([]);
+    expect(await postgres.selectMissing(runs)).toEqual([]);
+    expect(await readUncopied(copied, names)).toEqual([]);
   });
 
   test('reports a run as not yet copied from Redis if the run ended a second time while it was being copied', async () => {

@@ -53,16 +53,18 @@ const selectIndexState = `
 SELECT EXISTS (SELECT FROM pg_index WHERE indexrelid = to_regclass($1) AND indisvalid) AS is_valid,
   EXISTS (SELECT FROM pg_stat_progress_create_index WHERE relid = to_regclass('arpeggio_past_runs')) AS is_building`;
 
+/** A row with an empty summary is the tombstone of a deleted run, and has the time of the deletion as its end. */
 const insertRuns = `
 INSERT INTO arpeggio_past_runs (namespace_uid, uid, ended_at_ms, workflow, state, summary, details)
 SELECT * FROM unnest($1::text[], $2::text[], $3::bigint[], $4::text[], $5::text[], $6::text[], $7::text[])
 ON CONFLICT (namespace_uid, uid) DO UPDATE SET ended_at_ms = excluded.ended_at_ms, workflow = excluded.workflow,
-  state = excluded.state, summary = excluded.summary, details = excluded.details`;
+  state = excluded.state, summary = excluded.summary, details = excluded.details
+  WHERE arpeggio_past_runs.summary <> '' OR arpeggio_past_runs.ended_at_ms < excluded.ended_at_ms`;
 
 const selectPage = (condition: string): string => `
 SELECT uid, ended_at_ms, summary FROM arpeggio_past_runs
 WHERE namespace_uid = $1 AND (ended_at_ms, uid) < ($2::bigint, $3::text COLLATE "C")
-  AND strpos(summary, $5) > 0 ${condition}
+  AND summary <> '' AND strpos(summary, $5) > 0 ${condition}
 ORDER BY ended_at_ms DESC, uid DESC LIMIT $4`;
 
 const selectPageOfSource = `
@@ -173,6 +175,9 @@ export class PostgresHistory {
         const text = 'SELECT details FROM arpeggio_past_runs WHERE namespace_uid = $1 AND uid = $2';
         const [found] = await this.#rows<{ details: string }>(text, [namespaceUid, uid]);
         return parseDetails(found?.details ?? '');
+      },
+      remove: async (uid, deletedAtMs) => {
+        await this.#rows(insertRuns, [[namespaceUid], [uid], [deletedAtMs], [''], [''], [''], ['']]);
       },
     };
   }

@@ -1,7 +1,8 @@
 -- Adds or replaces ended runs in the history of their namespace, and deletes the oldest runs beyond the limits of count
 -- and age. One call deletes only a limited number, so that Redis is not blocked. A run that is still to be copied to
 -- PostgreSQL may stay beyond the limit of count. If it is deleted all the same, it is counted as lost. The members of
--- the set of runs to copy must be spelled as in `uncopiedName`.
+-- the set of runs to copy must be spelled as in `uncopiedName`. A run that a user has deleted has the time of the
+-- deletion as its summary, and is added again only with a later end.
 --
 -- KEYS: the runs by end time, their summaries, their details, step times by shape (the structure of a run), the shapes
 -- by last use, the runs to copy, the number of lost runs.
@@ -59,7 +60,9 @@ end
 for at = 8, #ARGV, 8 do
   local uid, ended, summary, detail, shape, text, copied, keepsRecord = unpack(ARGV, at, at + 7)
   local endedBefore = redis.call('ZSCORE', runs, uid)
-  if not (endedBefore and keepsRecord == '1') then
+  local deletedAt = endedBefore and tonumber(redis.call('HGET', summaries, uid))
+  local isDeleted = deletedAt and tonumber(ended) <= deletedAt
+  if not (isDeleted or (endedBefore and keepsRecord == '1')) then
     redis.call('ZADD', runs, ended, uid)
     redis.call('HSET', summaries, uid, summary)
     redis.call('HSET', details, uid, detail)

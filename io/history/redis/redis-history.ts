@@ -51,6 +51,14 @@ export const maxExtraUncopiedRuns = 10_000;
 
 const script = redisScript(addPastRunsLua);
 
+/**
+ * KEYS: the summaries, the details. ARGV: a run's uid, the time of its deletion. That time replaces the summary as the
+ * tombstone. The run stays in the sorted set, so that trimming removes the tombstone.
+ */
+const removeScript = redisScript(`
+redis.call('HDEL', KEYS[2], ARGV[1])
+if redis.call('HEXISTS', KEYS[1], ARGV[1]) == 1 then redis.call('HSET', KEYS[1], ARGV[1], ARGV[2]) end`);
+
 /** Adds or replaces up to 500 runs. Returns how many uncopied runs were dropped for them. Throws `BrokerUnavailable`. */
 export async function addPastRuns(
   location: HistoryLocation,
@@ -109,7 +117,7 @@ export async function readPastTimes(location: HistoryLocation, shape: string): P
 }
 
 /**
- * Returns a reader of a namespace's history. Use it for one request only: it caches the order of the runs. Its methods
+ * Returns the store of a namespace's history. Use it for one request only: it caches the order of the runs. Its methods
  * throw `BrokerUnavailable`.
  */
 export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocation): HistoryStore {
@@ -135,6 +143,9 @@ export function redisHistoryStore({ client, prefix, namespaceUid }: HistoryLocat
     async details(uid) {
       const packed = await withBrokerErrors(client.hgetBuffer(keys.details, uid));
       return unpackDetails(packed ?? Buffer.alloc(0));
+    },
+    async remove(uid, deletedAtMs) {
+      await withBrokerErrors(removeScript.run(client, [keys.runs, keys.details], [uid, deletedAtMs]));
     },
   };
 }

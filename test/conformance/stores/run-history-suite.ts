@@ -74,4 +74,19 @@ export function runHistorySuite(
     expect(await open('mill').details('a')).toMatchObject({ spec: { at: 41 * day } });
     expect(await open('mill').details('none')).toEqual({ failures: [], steps: [] });
   });
+
+  test('the history of workflow runs omits a deleted run, even if it is recorded again, until it ends after its deletion', async () => {
+    const deleted = { uid: 'b', endedAtMs: 41 * day };
+    for (const run of [{ uid: 'a', endedAtMs: 40 * day }, deleted]) await add('bank', run);
+    await add('other-bank', deleted);
+    await open('bank').remove('b', 42 * day);
+    await add('bank', deleted);
+    await add('bank', { ...deleted, endedAtMs: 42 * day });
+    expect(await uidsIn(open('bank'), 1)).toEqual(['a']);
+    expect(await open('bank').pageAfter(undefined, 10, { source: 'train' })).toHaveLength(1);
+    expect(await open('bank').details('b')).toEqual({ failures: [], steps: [] });
+    expect(await uidsIn(open('other-bank'))).toEqual(['b']);
+    await add('bank', { ...deleted, endedAtMs: 43 * day });
+    expect(await uidsIn(open('bank'))).toEqual(['b', 'a']);
+  });
 }

@@ -35,6 +35,13 @@ describe('the history of past workflow runs in Redis', () => {
     expect(Math.min(...lives)).toBeGreaterThan(0);
   });
 
+  test('trims the tombstone of a deleted run, and stores none for a run that it does not have', async () => {
+    await addToRedis('tombstones', { uid: 'a', endedAtMs: 40 * day });
+    for (const uid of ['a', 'unknown']) await redisHistoryStore(place('tombstones')).remove(uid, 41 * day);
+    await addToRedis('tombstones', { uid: 'b', endedAtMs: 42 * day }, 1);
+    expect(await redis.client().hkeys('p:arp:past:tombstones:runs')).toEqual(['b']);
+  });
+
   test('returns the durations of recent runs that have the same steps, and counts a run that was recorded twice only once', async () => {
     for (const seconds of [5, 6]) await addToRedis('times', { uid: 'a', endedAtMs: 40 * day, seconds });
     await addToRedis('times', { uid: 'b', endedAtMs: 41 * day, seconds: 9 });

@@ -175,6 +175,35 @@ describe('a run in the history whose Workflow was deleted', () => {
   });
 });
 
+describe('kubectl delete pastworkflow', () => {
+  const refused = (...args: string[]) => kubectlOf(lab.cluster).refused(['-n', 'past', ...args]);
+  const as = (role: string): string => `--as=system:serviceaccount:past:${role}`;
+  const listed = () => kubectl('get', 'pastworkflows', '--field-selector=workflow=private', '-o', 'name');
+  let name: string;
+  beforeAll(async () => {
+    for (const role of ['view', 'edit'])
+      await kubectl('create', 'rolebinding', role, `--clusterrole=${role}`, `--serviceaccount=past:${role}`);
+    await lab.space.run('private', { task: 'add' });
+    name = (await pastRun('private')).metadata.name;
+  });
+
+  test('deletes nothing for the role view, in a dry run, or by a short name', async () => {
+    expect(await refused('delete', 'pastworkflow', name, as('view'))).toContain('Forbidden');
+    await kubectl('delete', 'pastworkflow', name, '--dry-run=server');
+    for (const dryRun of ['none', 'server'])
+      expect(await refused('delete', 'pastworkflow', 'private', `--dry-run=${dryRun}`)).toContain(`is ${name}`);
+    expect(await listed()).toContain(name);
+  });
+
+  test('deletes a run for the role edit, and deleting its Workflow later does not record it again', async () => {
+    await kubectl('delete', 'pastworkflow', name, as('edit'));
+    await lab.delete('private');
+    await runAndDelete('after-private', { task: 'add' });
+    expect(await listed()).toBe('');
+    expect(await refused('delete', 'pastworkflow', name)).toContain('NotFound');
+  });
+});
+
 describe('the archive of finished runs in PostgreSQL', () => {
   async function query(database: string, text: string): Promise<readonly Record<string, unknown>[]> {
     const client = new Client(urlOf(database));
@@ -216,6 +245,26 @@ describe('the archive of finished runs in PostgreSQL', () => {
   test.each(['TRUNCATE', 'DROP TABLE'])('is filled again from Redis after %s', async (command) => {
     await query('second', `${command} arpeggio_past_runs`);
     await expect.poll(() => runsIn('second')).toContain('moved');
+  });
+
+  test('loses a run that is deleted, also after the next comparison with Redis, and fails the deletion while it is down', async () => {
+    await dataApi.stop();
+    dataApi = await startTestDataApi(lab.cluster, '127.7.1.104', {
+      historyUrl: urlOf('second'),
+      historyUrlFile: urlFile,
+    });
+    await lab.space.run('secret', { task: 'add' });
+    await expect.poll(() => runsIn('second')).toContain('secret');
+    const command = ['-n', 'past', 'delete', 'pastworkflow', (await pastRun('secret')).metadata.name];
+    writeFileSync(urlFile, urlOf('missing'));
+    expect(await kubectlOf(lab.cluster).refused(command)).toMatch(/was not deleted: .*PostgreSQL/);
+    writeFileSync(urlFile, urlOf('second'));
+    await kubectlOf(lab.cluster)(command);
+    await query('second', "DELETE FROM arpeggio_past_runs WHERE workflow = 'moved'");
+    await restartOperator({ ...archived, ARPEGGIO_HISTORY_MAX_RUNS: '3', ARPEGGIO_METRICS_PORT: '0' });
+    await expect.poll(() => runsIn('second')).toContain('moved');
+    expect(await runsIn('second')).not.toContain('secret');
+    expect(await pastRun('secret')).toMatchObject({ reason: 'NotFound' });
   });
 
   test('reports its failure, and the runs that it lost, in the metrics and in `kubectl arpeggio doctor`', async () => {

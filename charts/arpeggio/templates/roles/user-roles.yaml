@@ -67,6 +67,9 @@ rules:
   - apiGroups: [data.arpeggio.dev]
     resources: [backlogs, cacheentries]
     verbs: [delete, deletecollection]
+  - apiGroups: [data.arpeggio.dev]
+    resources: [pastworkflows]
+    verbs: [delete]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
