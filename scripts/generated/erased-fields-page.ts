@@ -1,5 +1,5 @@
-// Generates the manual's page of the fields that a rollback erases, by comparing the CRDs of each released chart with
-// those of the next release. The API server drops a stored field that its CRD does not know.
+// Generates the manual's page of the fields that a rollback erases, by comparing the CRDs of the last released chart
+// with today's. The API server drops a stored field that its CRD does not know.
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,7 +12,7 @@ export const erasedFieldsPath = 'docs/look-up/erased-fields.md';
 
 const recordings = join(import.meta.dirname, '..', '..', 'test', 'released');
 
-const introduction = `Each section lists what the CRDs of that release lack, compared with the next one. Going back several releases erases the fields of each section on the way.
+const introduction = `This page lists what the CRDs of the last release lack.
 [Going back](../operate/older-releases.md#going-back) says what to do first. All paths begin at \`spec\`. A field of a step is listed once, for any depth. The older
 release also refuses a Workflow's fields where the API server keeps them: in deep steps, and in the \`workflow\` of a CronWorkflow.`;
 
@@ -33,37 +33,34 @@ interface Definition {
 type Schemas = ReadonlyMap<string, Schema>;
 
 export interface Rollback {
-  /** The release to which it goes back, from the next one. */
+  /** The release to which it goes back. */
   readonly version: string;
   /** By kind. Undefined for a kind that the release does not have. */
   readonly erased: ReadonlyMap<string, readonly string[] | undefined>;
 }
 
-/** The latest comes first. */
-export function findRollbacks(): readonly Rollback[] {
+export function findRollback(): Rollback {
   // Scripts import nothing of the tests, so the list is read as text.
   const listed = readFileSync(join(recordings, 'releases.ts'), 'utf8').matchAll(/commit: '(\w+)', version: '(.+?)'/g);
-  let newer: Schemas = new Map(resourceKinds.map((kind) => [kind, buildObjectSchema(kind) as Schema]));
-  return [...listed].toReversed().map(([, commit = '', version = '']) => {
-    const older = releasedSchemas(commit);
-    const erased = new Map([...newer].map(([kind, schema]) => [kind, erasedFrom(schema, older.get(kind))]));
-    newer = older;
-    return { version, erased };
-  });
+  const [, commit = '', version = ''] = [...listed].at(-1) ?? [];
+  const released = releasedSchemas(commit);
+  const erased = resourceKinds.map(
+    (kind) => [kind, erasedFrom(buildObjectSchema(kind) as Schema, released.get(kind))] as const,
+  );
+  return { version, erased: new Map(erased) };
 }
 
 export function buildErasedFieldsPage(): string {
-  const sections = findRollbacks().flatMap(({ version, erased }) => {
-    const rows = [...erased]
-      .filter(([, fields]) => fields?.length !== 0)
-      .map(([kind, fields]) => [
-        kind,
-        fields?.map((field) => `\`${field}\``).join(', ') ?? 'The release ignores this kind',
-      ]);
-    return [`## To ${version}`, rows.length === 0 ? 'No field is erased.' : buildTable(['Kind', 'Fields'], rows)];
-  });
-  const header = '<!-- Made by npm run generate from the released charts; do not edit. -->';
-  return `${[header, '# Fields that a rollback erases', introduction, ...sections].join('\n\n')}\n`;
+  const { version, erased } = findRollback();
+  const rows = [...erased]
+    .filter(([, fields]) => fields?.length !== 0)
+    .map(([kind, fields]) => [
+      kind,
+      fields?.map((field) => `\`${field}\``).join(', ') ?? 'The release ignores this kind',
+    ]);
+  const table = rows.length === 0 ? 'No field is erased.' : buildTable(['Kind', 'Fields'], rows);
+  const header = '<!-- Made by npm run generate from the released chart; do not edit. -->';
+  return `${[header, '# Fields that a rollback erases', introduction, `## To ${version}`, table].join('\n\n')}\n`;
 }
 
 function releasedSchemas(commit: string): Schemas {

@@ -1,14 +1,13 @@
-// How real pods get the launcher: from a ConfigMap, and through an upgrade from a release that embedded it.
+// How real pods get the launcher: from a ConfigMap, and through an upgrade from the last release.
 import { expect, test, vi } from 'vitest';
 import { OPERATOR_NAMESPACE } from '../../tools/demo/install.ts';
 import { unpackProgram } from '../released/program-archive.ts';
+import { lastRelease } from '../released/releases.ts';
 import { startBoundProcess } from '../support/processes/bound-process.ts';
 import { isFullRun } from '../support/vitest/full-run.ts';
 import { celeryPoolOf, createDeviceTasks } from './celery-pool-fields.ts';
 import { patiently, queueOf, type EffectsLab } from './effects-lab.ts';
 
-/** 0.5.0, the last release that embedded the launcher in every pod. */
-const embeddingRelease = 'e82c337e';
 const OPERATOR = 'deployment/arpeggio-operator';
 
 /** The sizes of a pool's Pod objects, including their `managedFields`. */
@@ -43,6 +42,11 @@ export function testLauncherUpgrade(lab: EffectsLab): void {
   const operator = (...words: string[]) => lab.stage.kubectl.run([...words, '-n', OPERATOR_NAMESPACE]);
   const poolOf = (replicas: number) => celeryPoolOf('old', {}, { concurrency: 1, replicas });
   const readyPods = () => lab.kubectl('get', 'pods', '-o', 'jsonpath={.items[*].status.containerStatuses[0].ready}');
+  /** The last word of each pod's command. */
+  const launcherDigests = async () => {
+    const path = 'jsonpath={.items[*].spec.containers[0].command[-1]}';
+    return (await lab.kubectl('get', 'pods', '-l', 'arpeggio.dev/pool=old', '-o', path)).trim().split(' ');
+  };
 
   async function withoutOperator(work: () => Promise<void>): Promise<void> {
     const replicas = await operator('get', OPERATOR, '-o', 'jsonpath={.spec.replicas}');
@@ -68,7 +72,7 @@ export function testLauncherUpgrade(lab: EffectsLab): void {
       '-p',
       JSON.stringify({ stringData: Object.fromEntries(keys) as object }),
     );
-    const program = unpackProgram(embeddingRelease, 'operator');
+    const program = unpackProgram(lastRelease.commit, 'operator');
     const released = startBoundProcess([process.execPath, program.main], {
       env: {
         KUBECONFIG: lab.stage.cluster.kubeconfigPath,
@@ -92,19 +96,21 @@ export function testLauncherUpgrade(lab: EffectsLab): void {
     }
   }
 
-  test('upgrading the operator does not interrupt a busy Celery pod that Arpeggio 0.5.0 created', async () => {
+  test(`upgrading the operator does not interrupt a busy Celery pod that Arpeggio ${lastRelease.version} created`, async () => {
     await createDeviceTasks(lab);
     await withoutOperator(startBusyPoolOnRelease);
     const name = (await lab.podsOf('old'))[0]?.metadata.name ?? '';
+    const [released] = await launcherDigests();
     // The second pod shows that this operator has applied the Deployment.
     await lab.apply(poolOf(2));
-    const areLarge = async () => (await podSizes(lab, 'old')).map((size) => size > 20_000);
-    await expect.poll(areLarge, patiently).toEqual([true, true]);
+    await expect.poll(launcherDigests, patiently).toEqual([released, released]);
     expect((await lab.podsOf('old')).filter(({ metadata }) => metadata.deletionTimestamp)).toEqual([]);
     await lab.kubectl('exec', name, '--', 'mkdir', '/tmp/done');
     expect(await lab.untilOver('training')).toMatchObject({ state: 'Succeeded', result: name });
     await lab.apply(poolOf(1));
-    await expect.poll(areLarge, patiently).toEqual([false]);
+    await expect
+      .poll(async () => (await launcherDigests()).map((each) => each === released), patiently)
+      .toEqual([false]);
   });
 
   test('a Celery worker pod can start while no operator is running', async () => {

@@ -9,7 +9,7 @@ export interface Release {
   readonly unrecordedFormat?: number;
 }
 
-/** Oldest first. The programs and the chart of the first two report 0.1.0. */
+/** Oldest first. */
 export const releases: readonly Release[] = [
   { commit: '419f1d6', version: '0.1.0', format: 1 },
   { commit: '2b407d43', version: '0.2.0', format: 2 },
@@ -20,3 +20,6 @@ export const releases: readonly Release[] = [
   { commit: '6ff87cfa', version: '0.7.0', format: 7, unrecordedFormat: 4 },
   { commit: 'ddd68182', version: '0.8.0', format: 8, unrecordedFormat: 4 },
 ];
+
+/** The only release whose chart and programs are kept. */
+export const lastRelease = releases.at(-1)!;

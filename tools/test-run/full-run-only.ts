@@ -107,7 +107,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
 
 /** Files that keep a part for the full run, by `isFullRun` or `inFullRun`, each with that part. */
 export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
-  'test/released/tested-releases.ts': 'the programs of older releases, and each format as later releases recorded it',
+  'test/released/tested-releases.ts': 'each format as later releases recorded it',
   'test/integration/settings-matrix/settings-matrix.test.ts': 'the pairwise configurations, Sentinel and TLS',
   'test/integration/jobs/native-jobs.test.ts':
     '200 random canvases, RabbitMQ, the oldest Celery, and a chord of 10,000',
@@ -150,7 +150,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/sent-canvases/celery-step-round-trips.test.ts': 'pool types other than prefork, and older Celery',
   'test/integration/worker-pools/ejected-pod-latency.test.ts': 'threads and TypeScript',
   'test/integration/worker-pools/healthy-pods.test.ts':
-    'each runtime on its second broker, further pool types, siblings of 0.6.0, and the return after a minute',
+    'each runtime on its second broker, further pool types, released siblings, and the return after a minute',
   'test/integration/worker-pools/gpus.test.ts':
     'RabbitMQ, further pool types and faults of the driver, MIG and sharing',
   'test/integration/worker-pools/broken-pods.test.ts':

@@ -1,6 +1,4 @@
 /** Stored revokes, and messages that count for no limit, for the scripts with which both runtimes take messages. */
-import { readFileSync } from 'node:fs';
-import { runInNewContext } from 'node:vm';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { isRevoke, revokeRequest } from '#core/celery/control/control-message.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
@@ -13,7 +11,6 @@ import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
 import { revokesOnRedis } from '#io/brokers/revokes/redis-revokes.ts';
 import type { QueueActivity } from '#io/brokers/schedule.ts';
-import { unpackProgram } from '../../released/program-archive.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from '../keyed-queues/keyed-queues-lab.ts';
 import { startLauncherTakers } from '../launcher-consumers.ts';
@@ -370,23 +367,6 @@ test('a revoke without `terminate` does not stop a running task, and does not un
   await pass(60_000);
   await expire('Idle');
   expect(await client.zrange(keys.marked, '0', '-1')).toEqual(['cancelled']);
-});
-
-test("a worker of Arpeggio 0.4.0 is told to discard a revoked message from a per-key queue, regardless of the key's rate limit", async () => {
-  const { send, tend, client } = await openLab(() => redis.client(), { perKey: { key, rateLimit: '1/h' } });
-  const program = unpackProgram('64288eb2', 'worker');
-  const source = readFileSync(program.main, 'utf8');
-  program.remove();
-  const script = runInNewContext(/\btakeFromRedisLua=(`(?:\\.|[^\\`])*`)/s.exec(source)![1]!) as string;
-  await send([ofTenant('a1'), ofTenant('a2'), ofTenant('a3')]);
-  await tend();
-  await openRevokes().revoke('a3');
-  const { marked: marks, deaths, traffic: rules } = keys;
-  const worker = JSON.stringify({ tagHead: 'old:', lists: '', marks, deaths, rules, rest: 'none', void: 'none' });
-  const request = JSON.stringify({ queues: ['jobs'], steps: [''], first: 0, most: 9, atWork: 0 });
-  const [facts = '', ...rest] = (await client.eval(script, 2, 'book', 'index', worker, request)) as string[];
-  expect(rest.filter((_each, at) => at % 2 === 1).map((text) => messageId(text))).toEqual(['a3', 'a1']);
-  expect(JSON.parse(facts)).toMatchObject({ withdrawn: [0] });
 });
 
 describe.each(['TypeScript', 'Celery'])('a %s worker on a RabbitMQ broker', (runtime) => {

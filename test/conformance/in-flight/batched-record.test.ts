@@ -5,15 +5,15 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
-import { queue, startLauncher, typeScriptTaker, type CurrentTaker } from '../rabbitmq-in-flight/consumers.ts';
+import { queue, startLauncher, typeScriptTaker, type Taker } from '../rabbitmq-in-flight/consumers.ts';
 
 const keys = new BrokerKeys('');
 const redis = redisFixture();
 let launcher: Awaited<ReturnType<typeof startLauncher>>;
 let client: Redis;
 let broker: RedisBroker;
-let worker: CurrentTaker;
-let other: CurrentTaker;
+let worker: Taker;
+let other: Taker;
 
 beforeAll(async () => {
   launcher = await startLauncher();

@@ -8,8 +8,7 @@ import { beatSendingHeader, deathsHeader, resentHeader } from '#core/celery/task
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
-import { queue, releasedTypeScriptTakers, startLauncher, typeScriptTaker } from '../rabbitmq-in-flight/consumers.ts';
-import type { CurrentTaker, Taker } from '../rabbitmq-in-flight/consumers.ts';
+import { queue, startLauncher, typeScriptTaker, type Taker } from '../rabbitmq-in-flight/consumers.ts';
 
 type Runtime = 'TypeScript' | 'Celery';
 
@@ -17,28 +16,21 @@ const runtimes: readonly Runtime[] = ['TypeScript', 'Celery'];
 const keys = new BrokerKeys('');
 const redis = redisFixture();
 let launcher: Awaited<ReturnType<typeof startLauncher>>;
-let releasedTypeScript: ReturnType<typeof releasedTypeScriptTakers>;
 let client: Redis;
 let broker: RedisBroker;
 let pods = 0;
 
 beforeAll(async () => {
   launcher = await startLauncher();
-  releasedTypeScript = releasedTypeScriptTakers();
   client = redis.client();
   broker = new RedisBroker({ client, prefix: '' });
 });
 beforeEach(() => client.flushall());
 afterAll(() => launcher.stop());
 
-function open(runtime: Runtime): Promise<CurrentTaker> {
+function open(runtime: Runtime): Promise<Taker> {
   const podUid = `pod-${(pods += 1)}`;
   return runtime === 'Celery' ? launcher.open('Current', redis.url(), podUid) : typeScriptTaker(client, podUid);
-}
-
-function openReleased(runtime: Runtime): Promise<Taker> {
-  const podUid = `pod-${(pods += 1)}`;
-  return runtime === 'Celery' ? launcher.open('Released', redis.url(), podUid) : releasedTypeScript(client, podUid);
 }
 
 interface Envelope {
@@ -80,8 +72,8 @@ async function snapshot(): Promise<() => Promise<void>> {
 describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
   'a message from RabbitMQ goes to a %s worker, and then to a %s worker',
   (a, b) => {
-    let first: CurrentTaker;
-    let second: CurrentTaker;
+    let first: Taker;
+    let second: Taker;
 
     beforeEach(async () => {
       [first, second] = [await open(a), await open(b)];
@@ -222,7 +214,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
 );
 
 describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
-  let worker: CurrentTaker;
+  let worker: Taker;
 
   beforeEach(async () => {
     worker = await open(runtime);
@@ -272,7 +264,7 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect(await client.llen(runtime === 'Celery' ? keys.toRepublish : queue)).toBe(1);
   });
 
-  test('needs no more Redis commands for an ordinary task than a worker of an older Arpeggio version', async () => {
+  test('needs a bounded number of Redis commands for an ordinary task', async () => {
     const run = async (text: string): Promise<void> => {
       await worker.take(text);
       await worker.finish(text, 10);
@@ -285,31 +277,6 @@ describe.each(runtimes)('a %s worker on RabbitMQ', (runtime) => {
     expect(counts.reduce((sum, [, count]) => sum + Number(count), 0)).toBeLessThanOrEqual(
       runtime === 'Celery' ? 12 : 14,
     );
-  });
-
-  describe.each([
-    ['that gets a message after a worker of an older release', true],
-    ['that gets a message before a worker of an older release', false],
-  ])('%s', (_order, isReleasedFirst) => {
-    async function both(): Promise<readonly [Taker, Taker]> {
-      const released = await openReleased(runtime);
-      return isReleasedFirst ? [released, worker] : [worker, released];
-    }
-
-    test('runs no task twice when RabbitMQ redelivers the message from one of the two workers to the other', async () => {
-      const [first, second] = await both();
-      await first.take(one);
-      expect(await second.take(one, 'Again')).toBe(besideHolder[runtime]);
-      await first.finish(one, 3_600);
-      expect(await second.take(one, 'Again')).toBe('Ended');
-    });
-
-    test('shares work with that worker, so that a task which one of the two requeues unfinished runs on the other', async () => {
-      const [first, second] = await both();
-      await first.take(one);
-      await first.finish(one, 0);
-      expect(await second.take(one, 'Again')).toBe('Run');
-    });
   });
 });
 

@@ -8,7 +8,7 @@ import { deathsHeader } from '#core/celery/task-message.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
-import { queue, startLauncher, typeScriptTaker, type CurrentTaker } from '../rabbitmq-in-flight/consumers.ts';
+import { queue, startLauncher, typeScriptTaker, type Taker } from '../rabbitmq-in-flight/consumers.ts';
 
 const runtimes = ['TypeScript', 'Celery'] as const;
 const keys = new BrokerKeys('');
@@ -26,7 +26,7 @@ beforeAll(async () => {
 beforeEach(() => client.flushall());
 afterAll(() => launcher.stop());
 
-function open(kind: (typeof runtimes)[number] | 'Busy' | 'WithoutQueueMarks'): Promise<CurrentTaker> {
+function open(kind: (typeof runtimes)[number] | 'Busy'): Promise<Taker> {
   const podUid = `pod-${(pods += 1)}`;
   if (kind === 'TypeScript') return typeScriptTaker(client, podUid);
   return launcher.open(kind === 'Celery' ? 'Current' : kind, redis.url(), podUid);
@@ -43,14 +43,14 @@ function message(id: string): string {
 
 const order = message('order');
 const besideHolder = { TypeScript: 'Copy', Celery: 'Held' } as const;
-const entriesOf = async ({ book }: CurrentTaker) =>
+const entriesOf = async ({ book }: Taker) =>
   (await client.hvals(book)).map((each) => JSON.parse(each) as [{ headers: Record<string, unknown> }, '', string]);
 
 describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
   'a task that is routed to two queues goes to a %s worker, and then to a %s worker',
   (a, b) => {
-    let first: CurrentTaker;
-    let second: CurrentTaker;
+    let first: Taker;
+    let second: Taker;
 
     beforeEach(async () => {
       [first, second] = [await open(a), await open(b)];
@@ -136,22 +136,6 @@ describe.each(runtimes)('a %s worker, with a task that is routed to two queues,'
       expect(await client.keys(keys.lost('*'))).toEqual([]);
     },
   );
-
-  test("does not run a redelivered message that an Arpeggio 0.8.0 worker is already running, but runs the other queue's copy", async () => {
-    const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
-    await older.take(order);
-    expect([await worker.take(order, 'Again'), await worker.take(order, 'Again', 'audit')]).toEqual(['Held', 'Run']);
-    await older.finish(order, 10);
-    expect(await worker.take(order, 'Again')).toBe('Ended');
-  });
-
-  test('records the task in Redis so that a worker of Arpeggio 0.8.0 recognizes a redelivery', async () => {
-    const [older, worker] = [await open('WithoutQueueMarks'), await open(runtime)];
-    await worker.take(order);
-    expect(await older.take(order, 'Again')).toBe(besideHolder[runtime]);
-    await worker.finish(order, 10);
-    expect(await older.take(order, 'Again')).toBe('Ended');
-  });
 });
 
 describe('when a task is routed to two queues and the TypeScript worker with one copy dies', () => {

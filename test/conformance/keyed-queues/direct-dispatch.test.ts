@@ -6,6 +6,7 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import * as current from '#io/brokers/lua-scripts.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { ScriptedQueue, scriptsOf, type Taken } from '../scripted-queue.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './keyed-queues-lab.ts';
@@ -111,8 +112,7 @@ describe('a queue with `perKey` or `unique` that has no backlog', () => {
   });
 });
 
-// Workers of 0.6.0 park every message.
-const released = scriptsOf('ecaf97a1');
+const released = scriptsOf(lastRelease.commit);
 /** `ARPEGGIO_SEQUENCES=1000` tries more after a change of the scripts. */
 const sequences = Number(process.env['ARPEGGIO_SEQUENCES'] ?? 25);
 const tenants = [
@@ -137,7 +137,7 @@ function drawRules(chance: SeededRandom): Rules {
   return { ...chance.pick([byKey, once, { ...byKey, ...once }]), ...chance.pick([{}, {}, {}, { maxInFlight: 3 }]) };
 }
 
-/** Does the same to a queue that only workers of 0.6.0 serve, and to one that workers of both releases serve. */
+/** Does the same to a queue that only released workers serve, and to one that workers of both releases serve. */
 class Sequence {
   /** Counts the claims that found nothing parked and got messages, by whether they parked some. */
   static readonly claims = { direct: 0, parking: 0 };
@@ -239,7 +239,7 @@ async function storedIn(client: Redis): Promise<unknown> {
   return reading.hmget(`${base}state`, 'bytes', 'lined', 'merged', 'keyed', 'missingKey').llen('jobs').exec();
 }
 
-test(`mixing current and Arpeggio 0.6.0 workers does not change which messages a \`perKey\` or \`unique\` queue delivers, in ${sequences} random scenarios`, async () => {
+test(`mixing current and Arpeggio ${lastRelease.version} workers does not change which messages a \`perKey\` or \`unique\` queue delivers, in ${sequences} random scenarios`, async () => {
   const clients = [redis.client(), redis.client()] as const;
   await clients[1].select(1);
   for (let seed = 1; seed <= sequences; seed += 1) {

@@ -1,14 +1,9 @@
-"""Lets a test call the launcher's code for RabbitMQ's books, today's and a released one: a JSON line in, one out."""
+"""Lets a test call the launcher's code for RabbitMQ's books: a JSON line in, one out."""
 
 import base64
-import gzip
 import json
 import sys
-import tempfile
 import time
-import zlib
-from importlib import import_module
-from pathlib import Path
 
 from kombu.message import Message
 from redis import Redis
@@ -19,16 +14,6 @@ from arpeggio_launcher.consuming.record_entries import tag_of
 from arpeggio_launcher.on_rabbitmq.held_messages import HeldMessages
 from arpeggio_launcher.on_rabbitmq.rabbit_record import Batching, RabbitRecord, Verdict
 from arpeggio_launcher.pod import Pod
-
-
-def unpack_released(launcher_file, folder):
-    packed = ''.join(Path(launcher_file).read_text().split('\n\f\n')[1:])
-    for path, source in json.loads(zlib.decompress(base64.b64decode(packed))).items():
-        if path.startswith('arpeggio_launcher/'):
-            file = Path(folder, path.replace('arpeggio_launcher', 'released', 1))
-            file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_text(source)
-    sys.path.append(folder)
 
 
 def delivered(text, queue, is_again):
@@ -77,18 +62,6 @@ class Current:
         self.record.compare()
 
 
-class WithoutQueueMarks(Current):
-    """Runs the scripts of a release that took the same call in two queues for one."""
-
-    def __init__(self, url, pod_uid, prefix):
-        super().__init__(url, pod_uid, prefix)
-        (packed,) = json.loads(Path(sys.argv[2]).read_text())[0]['binaryData'].values()
-        sources, scripts = json.loads(gzip.decompress(base64.b64decode(packed))), {}
-        exec(sources['arpeggio_launcher/shared_with_operator.py'], scripts)
-        self.record._take = self.books.client.register_script(scripts['TAKE_FROM_RABBIT_LUA'])
-        self.record._finish = self.books.client.register_script(scripts['FINISH_ON_RABBIT_LUA'])
-
-
 class Channel:
     """Answers a probe at once, unless its connection has broken unnoticed."""
 
@@ -126,33 +99,15 @@ class Busy(Current):
         self.held.release(self.messages['work', text])
 
 
-class Released:
-    def __init__(self, url, pod_uid, prefix):
-        self.books = books_of(import_module('released.books_of_held_messages').Books, url, pod_uid, prefix)
-        self.held = import_module('released.on_rabbitmq.held_messages').HeldMessages(self.books, 10)
-        self.messages = {}
-
-    def take(self, text, queue, is_again, _is_channel_dead):
-        message = self.messages[text] = delivered(text, queue, is_again)
-        verdict = self.held.judge(message, False).value
-        verdict = self.held.enter(message, queue).value if verdict == 'Run' else verdict
-        return 'Ended' if verdict == 'Done' else verdict
-
-    def finish(self, text, seconds, _queue):
-        self.held.remove(self.messages[text], seconds)
-
-
-with tempfile.TemporaryDirectory() as folder:
-    unpack_released(sys.argv[1], folder)
-    workers = {}
-    for line in sys.stdin:
-        name, method, *values = json.loads(line)
-        try:
-            if method in ('Current', 'Busy', 'Released', 'WithoutQueueMarks'):
-                workers[name] = globals()[method](*values)
-                answer = {'value': workers[name].books.messages_key}
-            else:
-                answer = {'value': getattr(workers[name], method)(*values)}
-        except REDIS_ERRORS as error:
-            answer = {'error': str(error)}
-        print(json.dumps(answer), flush=True)
+workers = {}
+for line in sys.stdin:
+    name, method, *values = json.loads(line)
+    try:
+        if method in ('Current', 'Busy'):
+            workers[name] = globals()[method](*values)
+            answer = {'value': workers[name].books.messages_key}
+        else:
+            answer = {'value': getattr(workers[name], method)(*values)}
+    except REDIS_ERRORS as error:
+        answer = {'error': str(error)}
+    print(json.dumps(answer), flush=True)

@@ -31,16 +31,15 @@ def expect_three(result, calls):
     notes.incrby('test:expected', calls)
 
 
-def send_until_stopped(name, package):
+def send_until_stopped(package):
     """Records for each canvas whether it ran natively."""
     while not notes.exists('test:stop'):
-        if not notes.exists(f'test:pause:{name}'):
-            # A run setting keeps the second chain from being driven by workers.
-            for options in ({}, {'arpeggio': {'deadline': 600}}):
-                result = (add.s(1, 1) | add.s(1)).apply_async(**options)
-                expect_three(result, 2)
-                notes.rpush(f'test:native:{name}', json.dumps(package.workflow_name(result) is None))
-            expect_three(add.apply_async((1, 2), countdown=3), 1)
+        # A run setting keeps the second chain from being driven by workers.
+        for options in ({}, {'arpeggio': {'deadline': 600}}):
+            result = (add.s(1, 1) | add.s(1)).apply_async(**options)
+            expect_three(result, 2)
+            notes.rpush('test:native', json.dumps(package.workflow_name(result) is None))
+        expect_three(add.apply_async((1, 2), countdown=3), 1)
         time.sleep(0.5)
 
 
@@ -52,17 +51,6 @@ def run_chain(package):
     value = result.get(timeout=30)
     notes.incrby('test:expected', 2)
     return package.workflow_name(result), value
-
-
-def send_at_end_of_cache(package):
-    """Leaves the queue empty, and sends again just before the cached check of the queue expires."""
-    run_chain(package)  # The operator is reading now, so the next run ends quickly.
-    package.install(app)
-    checked_at = time.monotonic()
-    run_chain(package)
-    notes.set('test:idle', 1)
-    time.sleep(max(0, checked_at + 4.5 - time.monotonic()))
-    print(run_chain(package)[1])
 
 
 def send_during_deletion(package):

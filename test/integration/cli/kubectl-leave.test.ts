@@ -5,7 +5,6 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
-import { importOfWheel } from '../../released/installed-clients.ts';
 import { runPython, startCeleryWorker } from '../../support/celery/celery.ts';
 import { allowDirectSending } from '../../support/celery/worker-driven-pool.ts';
 import { withBroker } from '../../support/connection.ts';
@@ -23,10 +22,7 @@ import { borrowCluster, type BorrowedCluster } from '../../support/shared-cluste
 const app = new URL('../celery/leaving.py', import.meta.url).pathname;
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const within = { timeout: 90_000, interval: 250 };
-const imports = {
-  current: `import sys; sys.path.insert(0, ${JSON.stringify(join(REPOSITORY, 'python'))}); import arpeggio_celery`,
-  released: importOfWheel('64288eb2'),
-};
+const importPackage = `import sys; sys.path.insert(0, ${JSON.stringify(join(REPOSITORY, 'python'))}); import arpeggio_celery`;
 
 let cluster: BorrowedCluster;
 let operator: RunningOperator | undefined;
@@ -50,7 +46,6 @@ async function openLab(broker: 'redis' | 'rabbit', db: number) {
   ]);
   const dataPath = `/apis/data.arpeggio.dev/v1alpha1/namespaces/${name}`;
   return {
-    broker,
     name,
     servers,
     client,
@@ -61,8 +56,8 @@ async function openLab(broker: 'redis' | 'rabbit', db: number) {
       const patch = ['--type=merge', '-p', '{"leave":true}', '-o', 'json'];
       return JSON.parse(await kubectlOf(cluster)(['patch', 'backlog', queue, '-n', name, ...patch]));
     },
-    python: (release: keyof typeof imports, source: string) =>
-      runPython(servers, `${imports[release]}\nfrom leaving import *\narpeggio_celery.install(app)\n${source}`),
+    python: (source: string) =>
+      runPython(servers, `${importPackage}\nfrom leaving import *\narpeggio_celery.install(app)\n${source}`),
   };
 }
 
@@ -86,20 +81,19 @@ afterAll(async () => {
 });
 
 const sendKeyed = "for _ in range(4): expect_three(add.apply_async((1, 2), queue='keyed'), 1)";
-const setLeaving = JSON.stringify({ spec: { leaving: true } });
 const sendChain =
   "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
 
 test('after the operator is stopped, clients keep queueing canvases for it until `kubectl arpeggio leave` switches them back to plain Celery', async () => {
   await onBoth(async ({ python, backlog }) => {
-    await python('current', `${sendKeyed}\nadd.apply_async((1, 2), countdown=86400)`);
+    await python(`${sendKeyed}\nadd.apply_async((1, 2), countdown=86400)`);
     await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 3 });
     await expect.poll(() => backlog('work'), within).toMatchObject({ scheduled: 1 });
   });
   await stopOperator();
   await onBoth(async ({ name, python, backlog, patchBacklog, leave, client }) => {
     await expect(patchBacklog('work')).rejects.toThrow('does not have spec.leaving');
-    expect(await python('current', sendChain)).toMatch(/^canvas-/);
+    expect(await python(sendChain)).toMatch(/^canvas-/);
     const refused = await leave('--timeout=1s');
     expect(refused.stderr).toContain(`TaskQueue ${name}/workflows has 1 unread canvas`);
     expect(refused.code).toBe(1);
@@ -108,75 +102,53 @@ test('after the operator is stopped, clients keep queueing canvases for it until
     expect(await backlog('work')).toMatchObject({ scheduled: 0 });
     await expect.poll(() => client.get('test:calls'), within).toBe('4');
     const strict = `arpeggio_celery.install(app, fallback=False)\n${sendChain}`;
-    await Promise.all([
-      expect(python('current', strict)).rejects.toThrow(/UnsupportedCanvas: `kubectl arpeggio leave` has closed/),
-      expect(python('released', strict)).rejects.toThrow(/Unsupported\w*: no TaskQueue/),
-    ]);
+    await expect(python(strict)).rejects.toThrow(/UnsupportedCanvas: `kubectl arpeggio leave` has closed/);
     expect(await leave('--undo')).toMatchObject({ code: 0 });
   });
 }, 240_000);
 
-test("a client of an earlier Arpeggio release gets its canvas's result even if the operator's RabbitMQ queue is being removed as it sends", async () => {
-  operator ??= await startTestOperator(cluster.chart);
-  const { name, client, python, patchBacklog, leave } = labs[1] as Lab;
-  await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
-  const sending = python('released', 'send_at_end_of_cache(arpeggio_celery)');
-  onTestFinished(async () => {
-    await leave('--undo');
-  });
-  await expect.poll(() => client.exists('test:idle'), within).toBe(1);
-  await kubectlOf(cluster)(['patch', 'taskqueue', 'workflows', '-n', name, '--type=merge', '-p', setLeaving]);
-  await Promise.all([expect(sending).resolves.toBe('3'), patchBacklog('workflows')]);
-});
-
 test("a client raises an error if the operator's queue is deleted while it sends a canvas, and sends its next canvas through plain Celery", async () => {
-  const output = await (labs[1] as Lab).python('current', 'send_during_deletion(arpeggio_celery)');
+  const output = await (labs[1] as Lab).python('send_during_deletion(arpeggio_celery)');
   expect(output.split('\n')).toEqual([expect.stringMatching(/^the queue doomed was deleted while/), 'None 3']);
 });
 
 test('after `kubectl arpeggio leave` hands busy queues back to Celery, a plain Celery worker runs each remaining task once', async () => {
   operator ??= await startTestOperator(cluster.chart);
   await expect.poll(() => rabbit.manage('GET', '/queues/VHOST/workflows'), within).toBeDefined();
-  const clients = ['current', 'released'] as const;
   const loads: Promise<unknown>[] = [];
-  const wasNative = async ({ client }: Lab, index: number) =>
-    Promise.all(clients.map((each) => client.lindex(`test:native:${each}`, index)));
+  const wasNative = ({ client }: Lab, index: number) => client.lindex('test:native', index);
   onTestFinished(async () => {
     await onBoth(({ client }) => client.mset('test:stop', 1, 'test:gate', 1));
     await Promise.allSettled(loads);
   });
   await onBoth(async (lab) => {
-    const { broker, name, client, python, backlog, leave } = lab;
+    const { name, client, python, backlog, leave } = lab;
     const keys = brokerKeysOf(lab.servers.connection);
     const hasRule = async () => keys.hexists((await keys.keys('arp:traffic:direct:*'))[0] ?? '', 'rule');
     await expect.poll(hasRule, within).toBe(1);
     await expect.poll(() => backlog('keyed'), within).toMatchObject({ parked: 0 });
     const gatedRun = await python(
-      'current',
       `${sendKeyed}\nresult = (gated.s() | add.s(1))()\nexpect_three(result, 1)\nprint(arpeggio_celery.workflow_name(result))`,
     );
-    loads.push(...clients.map((each) => python(each, `send_until_stopped('${each}', arpeggio_celery)`)));
-    await expect.poll(() => wasNative(lab, 3), within).toEqual(['false', 'false']);
+    loads.push(python('send_until_stopped(arpeggio_celery)'));
+    await expect.poll(() => wasNative(lab, 3), within).toBe('false');
     expect(await backlog('keyed')).toMatchObject({ parked: expect.toBeOneOf([3, 4]) as number });
 
     const refused = await leave('--timeout=1s');
     expect(refused.stderr).toContain(`run ${name}/${gatedRun} has not ended`);
     expect(refused.code).toBe(1);
-    // RabbitMQ's queue must stay while a released client uses it.
-    await expect.poll(() => wasNative(lab, -1), within).toEqual(['true', String(broker === 'redis')]);
+    await expect.poll(() => wasNative(lab, -1), within).toBe('true');
 
     await client.set('test:gate', 1);
-    if (broker === 'rabbit') await client.set('test:pause:released', 1);
     const left = await leave();
     expect(left).toMatchObject({ code: 0, stdout: expect.stringContaining(`WorkerPool ${name}/cpu`) as string });
-    await client.del('test:pause:released');
   });
   await stopOperator();
   await onBoth(async (lab) => {
     await lab.pod.stop(60_000);
     const worker = await startCeleryWorker({ ...lab.servers, queues: ['work', 'keyed'], pool: 'threads' });
     onTestFinished(() => worker.stop(0));
-    await expect.poll(() => wasNative(lab, -1), within).toEqual(['true', 'true']);
+    await expect.poll(() => wasNative(lab, -1), within).toBe('true');
     await lab.client.set('test:stop', 1);
   });
   await Promise.all(loads);
@@ -196,7 +168,7 @@ test('while no operator runs, handing a queue back to plain Celery reports how m
     await client.del('test:gate');
     const [pod] = await Promise.all([
       startLaunched({ ...servers, podUid: `${name}-dies`, queues: ['keyed'], pool: 'threads' }),
-      python('current', "gated.apply_async(queue='keyed')"),
+      python("gated.apply_async(queue='keyed')"),
     ]);
     onTestFinished(() => pod.stop(0));
     await expect.poll(() => brokerKeysOf(servers.connection).keys(`*unacked:*${name}-dies*`), within).not.toEqual([]);

@@ -6,7 +6,7 @@ import { startApiCluster, type ApiCluster } from '../../../tools/cluster/api-lev
 import { runCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { prebuiltBinary } from '../../../tools/cluster/prebuilt.ts';
-import { releases } from '../../released/releases.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { startTestDataApi } from '../../support/data-api.ts';
 import { installChart, operatorNamespace } from '../../support/kubernetes/chart.ts';
 import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
@@ -33,7 +33,7 @@ test(`Helm installs the chart on Kubernetes ${oldest}, which then accepts manife
   const kubectl = kubectlOf(cluster);
   await kubectl(['wait', '--for=condition=Established', 'crd', '--all']);
   await kubectl(['rollout', 'status', 'deployment', '-n', operatorNamespace, '--timeout=120s']);
-  const manifests = join(REPOSITORY, 'test/released', releases.at(-1)!.commit, 'manifests.yaml');
+  const manifests = join(REPOSITORY, 'test/released', lastRelease.commit, 'manifests.yaml');
   expect(await kubectl(['create', '--dry-run=server', '-f', manifests])).toContain('workflow.arpeggio.dev/everything');
 });
 

@@ -6,7 +6,6 @@ import { whyQueue } from '#core/why/queues/why-queue.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { call } from '../../conformance/keyed-queues/keyed-queues-lab.ts';
-import { unpackProgram } from '../../released/program-archive.ts';
 import { brokerOf } from '../../support/redis/clients.ts';
 import { chain, canvasClientIn } from '../../support/runs/canvas-client.ts';
 import { operatorNamespace } from '../../support/kubernetes/chart.ts';
@@ -58,13 +57,6 @@ async function openQueue(name: string, spec: object, pool: object = { replicas: 
   await lab.space.create('TaskQueue', name, spec);
   await lab.space.create('WorkerPool', name, { queues: [name], image: 'none', concurrency: 1, ...pool });
   await untilQueue(name, { parked: 0 });
-}
-
-async function podUidOf(pool: string): Promise<string> {
-  const { items } = (await lab.cluster.api.expect('GET', `/api/v1/namespaces/${namespace}/pods`)) as {
-    items: { metadata: { name: string; uid: string } }[];
-  };
-  return items.find(({ metadata }) => metadata.name.startsWith(`${pool}-`))?.metadata.uid ?? '';
 }
 
 const step = (queue: string, key: string, gate: string) => ({ task: 'gate', args: [key, gate], queue });
@@ -229,49 +221,12 @@ describe.concurrent('a TaskQueue with per-key limits or deduplication', () => {
     });
   });
 
-  test('makes a WorkerPool with Arpeggio 0.4.0 workers report WorkersTooOld once the queue uses the newer option `includeScheduled`', async () => {
-    await openQueue('first', { unique: [{ task: 'work' }] }, { replicas: 1 });
-    await soon(async () => expect(await podUidOf('first')).not.toBe(''));
-    const released = unpackProgram('64288eb2', 'worker');
-    const old = await lab.startWorker({ queues: 'first', podUid: await podUidOf('first'), main: released.main });
-    try {
-      await untilReason('TaskQueue', 'first', 'WorkersIgnoreHeaders');
-      await patchQueue('first', { unique: [{ task: 'work', includeScheduled: true }] });
-      expect((await untilReason('WorkerPool', 'first', 'WorkersTooOld')).message).toContain('workers of version 0.4.0');
-      await untilReason('TaskQueue', 'first', 'Ready');
-    } finally {
-      await old.stop('SIGKILL');
-      released.remove();
-    }
-  });
-
   test('is not ready while a Redis error prevents moving its messages into their per-key queues', async () => {
     await openQueue('faulty', mutex);
     await lab.brokerKeys.set('arp:lines:faulty$workers', 'no sorted set');
     expect(await untilReason('TaskQueue', 'faulty', 'SortingFails')).toMatchObject({ status: 'False' });
     await lab.brokerKeys.del('arp:lines:faulty$workers');
     await untilReason('TaskQueue', 'faulty', 'Ready');
-  });
-
-  test('reports a WorkerPool whose workers are too old to support these features, and starts no further pods for it', async () => {
-    await openQueue('old', mutex, { autoscaling: { minReplicas: 1, maxReplicas: 4 } });
-    await soon(async () => expect(await podUidOf('old')).not.toBe(''));
-    const released = unpackProgram('776d909e', 'worker');
-    const old = await lab.startWorker({ queues: 'old', podUid: await podUidOf('old'), main: released.main });
-    try {
-      const ready = await untilReason('WorkerPool', 'old', 'WorkersTooOld');
-      expect(ready).toMatchObject({
-        status: 'False',
-        message: expect.stringContaining('Rebuild none FROM the worker image') as string,
-      });
-      await lab.brokerKeys.lpush('old', ...messagesOf(['a', 'b', 'c', 'd']));
-      await untilQueue('old', { startable: 4 });
-      const lastDecision = { replicas: 1, reason: 'Demand' };
-      await soon(async () => expect(await statusOf('WorkerPool', 'old')).toMatchObject({ lastDecision }));
-    } finally {
-      await old.stop('SIGKILL');
-      released.remove();
-    }
   });
 });
 

@@ -1,5 +1,5 @@
 // Counts the round trips to Redis with which a Celery worker ends a step of a worker-driven run, and compares what it
-// writes with a worker of 0.6.0, which needs three. No operator runs: the test stores the rule that it would have left.
+// writes with a worker of the last release. No operator runs: the test stores the rule that it would have left.
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -7,6 +7,7 @@ import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { releasedLauncher } from '../../released/released-launcher.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { runPython, withGreenPools, type CeleryOptions } from '../../support/celery/celery.ts';
 import { startLaunched } from '../../support/launched-celery.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';
@@ -57,7 +58,7 @@ describe.each([
       await broker.hset(keys.traffic, 'workflows', '0 0 0 0 1');
       await broker.hset(keys.directRule('workflows'), 'rule', JSON.stringify(rule));
       await redis.client({ db: db + 1 }).sadd(`${rule.indexPrefix}direct`, 'workflows');
-      const released = { podUid: 'released', queues: ['released'], launcher: releasedLauncher('ecaf97a1') };
+      const released = { podUid: 'released', queues: ['released'], launcher: releasedLauncher(lastRelease.commit) };
       workers.push(await startLaunched({ ...servers(), podUid: 'pod', pool }));
       workers.push(await startLaunched({ ...servers(), ...released }));
       // Opens the connections, and loads the scripts.
@@ -120,7 +121,7 @@ show([result.parent.state, claims_of(result).count('Succeeded'), notes.llen('lim
       expect(shown).toEqual(['SUCCESS', 2, 1, 0]);
     });
 
-    test('writes the same data to Redis as Arpeggio 0.6.0 does, so that workers of both versions can share a chain', async () => {
+    test(`writes the same data to Redis as Arpeggio ${lastRelease.version} does, so that workers of both versions can share a chain`, async () => {
       const shown = await python(`
 shared = chain(invert.s(2), *(invert.s().set(queue=queue) for queue in ('released', 'celery', 'released')))()
 show([shared.get(timeout=100), claims_of(shared), written_by('celery'), written_by('released')])`);

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import type { V1Deployment, V1Pod } from '@kubernetes/client-node';
 import { expect, onTestFinished, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { findRollbacks } from '../../../scripts/generated/erased-fields-page.ts';
+import { findRollback } from '../../../scripts/generated/erased-fields-page.ts';
 import { startApiCluster } from '../../../tools/cluster/api-level.ts';
 import { runCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { unpackProgram } from '../../released/program-archive.ts';
-import { releases } from '../../released/releases.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { operatorName, operatorNamespace, type InstalledChart } from '../../support/kubernetes/chart.ts';
 import { fakeWorkerLeases } from '../../support/kubernetes/fake-worker-leases.ts';
 import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
@@ -21,7 +21,7 @@ import { startRedis } from '../../support/redis.ts';
 import { brokerKeysOf, brokerOf } from '../../support/redis/clients.ts';
 
 const patiently = { timeout: 180_000, interval: 1_000 };
-const { commit, version } = releases.at(-1)!;
+const { commit, version } = lastRelease;
 const page = readFileSync(join(REPOSITORY, 'docs/operate/older-releases.md'), 'utf8');
 const [pause = '', untilIdle = '', rollBack = '', resume = ''] = page.match(/(?<=^ +)(kubectl|helm) .*/gm) ?? [];
 
@@ -75,9 +75,7 @@ function pathsIn(value: unknown, path = ''): readonly string[] {
   ]);
 }
 
-const listed = [...findRollbacks()[0]!.erased].flatMap(([kind, fields = []]) =>
-  fields.map((field) => `${kind} ${field}`),
-);
+const listed = [...findRollback().erased].flatMap(([kind, fields = []]) => fields.map((field) => `${kind} ${field}`));
 const fieldsIn = (objects: readonly { kind: string; spec: object }[]) =>
   objects.flatMap(({ kind, spec }) => pathsIn(spec).map((path) => `${kind} ${path}`));
 

@@ -6,8 +6,7 @@ import { startApiCluster, type ApiCluster } from '../../../tools/cluster/api-lev
 import { runCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
-import { releases } from '../../released/releases.ts';
-import { testedReleases } from '../../released/tested-releases.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { kubectlOf, type Kubectl } from '../../support/kubernetes/kubectl.ts';
 import {
   snapshotWhenSettled,
@@ -52,8 +51,8 @@ async function isArpeggioServed(): Promise<boolean> {
   return (await cluster.api.call('GET', '/apis/arpeggio.dev/v1alpha1')).status !== 404;
 }
 
-describe.each(testedReleases())('an installation of the Helm chart of Arpeggio $version', ({ commit }) => {
-  const released = join(REPOSITORY, 'test', 'released', commit);
+describe(`an installation of the Helm chart of Arpeggio ${lastRelease.version}`, () => {
+  const released = join(REPOSITORY, 'test', 'released', lastRelease.commit);
   const manifests = readFileSync(join(released, 'manifests.yaml'), 'utf8');
   const objects = manifests.split('\n---\n').length;
 
@@ -103,9 +102,7 @@ describe.each(testedReleases())('an installation of the Helm chart of Arpeggio $
     const connection = await connectionSecret();
     await helm('upgrade', 'arpeggio', join(REPOSITORY, 'charts', 'arpeggio'));
     // The released operator still runs at this point, and replaces all workers after any write to the Secret.
-    const upgraded = await connectionSecret();
-    expect(upgraded.metadata?.labels).toEqual(connection.metadata?.labels);
-    if (commit === releases.at(-1)?.commit) expect(upgraded).toEqual(connection);
+    expect(await connectionSecret()).toEqual(connection);
     expect(await environment()).toMatchObject(env);
     expect(await made()).toEqual(expect.arrayContaining([...names]));
     expect(await redisPassword()).toBe(password);

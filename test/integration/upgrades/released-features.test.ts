@@ -15,6 +15,7 @@ import {
 } from '../../released/feature-lab.ts';
 import { loadFeatures, type LoadedFeatures } from '../../released/load-features.ts';
 import { runSql } from '../../released/postgres-text.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { testedRecordings } from '../../released/tested-releases.ts';
 import { shownByDataApi } from '../../released/shown-by-data-api.ts';
 import { readValues } from '../../released/value-files.ts';
@@ -39,7 +40,7 @@ const patiently = { timeout: 120_000, interval: 250 };
 /** The recorder replaces the host name in a message, which changes its size. */
 const withAnySize = (letter: object): object => ({ ...letter, bytes: expect.any(Number) as unknown });
 
-describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
+describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: FeatureLab;
   let loaded: LoadedFeatures;
@@ -50,7 +51,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
 
   beforeAll(async () => {
     lab = await openFeatureLab(await openWorkflowLab(namespace, { plain: true }), rabbit);
-    loaded = await loadFeatures(lab, commit, programs.commit);
+    loaded = await loadFeatures(lab, commit, lastRelease.commit);
     for (const name of celeryConnections) {
       const pod = await podOf(lab.cluster.api, name);
       const container = await startContainer(pod, lab.connections[name], lab.cluster.api);

@@ -12,6 +12,7 @@ import { namespace, pathOf } from '../../released/connections.ts';
 import * as format3 from '../../released/format-3-lab.ts';
 import { importOfWheel, runWithClient } from '../../released/installed-clients.ts';
 import { loadConnections, type LoadedConnections } from '../../released/load-connections.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { testedRecordings } from '../../released/tested-releases.ts';
 import {
   allShown,
@@ -60,7 +61,7 @@ function lasting(kind: string, objects: readonly Shown[] = []): object {
   return withoutFields(stopped, passing[kind]);
 }
 
-describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
+describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
@@ -322,7 +323,7 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
   describe('in a client program that still uses', () => {
     test('the older `arpeggio_celery` package, canvases run on Redis and RabbitMQ, and tasks from before the upgrade can be revoked', async () => {
       const { arpeggio, rabbit: onRabbit } = lab.connections;
-      const source = `${importOfWheel(programs.commit)}
+      const source = `${importOfWheel(lastRelease.commit)}
 from celery import Celery, group
 import os
 from flows import show
@@ -344,7 +345,7 @@ for queue, canvases, revoked, keys in ${JSON.stringify([
 show(seen)`;
       expect(await waitingIds()).toEqual(expect.arrayContaining(['revoked-1', 'delayed-far', 'amqp-far']));
       const each = [196, [1, 4, 9], expect.stringMatching(/^canvas-/), expect.stringContaining('told to')];
-      const from: unknown = expect.stringContaining(`${programs.commit}/arpeggio_celery-`);
+      const from: unknown = expect.stringContaining(`${lastRelease.commit}/arpeggio_celery-`);
       expect(JSON.parse(await lab.client('arpeggio', source))).toEqual({ from, default: each, amqp: each });
       for (const result of [resultOf('revoked-2'), resultOf('delayed-far'), resultOf('amqp-far', onRabbit.results)])
         await expect.poll(result, patiently).toMatchObject({ status: 'REVOKED' });
@@ -381,7 +382,7 @@ show(seen)`;
         }));
         console.log(JSON.stringify(seen));`;
       const outcomes = (way: number) => [3, 90, 1, 'RangeError', [way, 'small', 'changed'], 'TaskRevokedError'];
-      expect(JSON.parse(await runWithClient(programs.commit, source))).toEqual([0, 1, 2].map(outcomes));
+      expect(JSON.parse(await runWithClient(lastRelease.commit, source))).toEqual([0, 1, 2].map(outcomes));
       expect(await runOf('ended')()).toMatchObject({ status: { state: 'Succeeded', result: 9 } });
     });
   });

@@ -16,6 +16,7 @@ import { keyedConnections, keyedQueues, keys, sendCalls, type KeyedConnection } 
 import { loadConnections } from '../../released/load-connections.ts';
 import { unpackProgram, type UnpackedProgram } from '../../released/program-archive.ts';
 import { releasedLauncher } from '../../released/released-launcher.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { testedRecordings } from '../../released/tested-releases.ts';
 import {
   allShown,
@@ -91,7 +92,7 @@ function reworded(objects: readonly Shown[]): readonly Shown[] {
   return JSON.parse(JSON.stringify(objects).replaceAll('nothing is due', 'no task is due')) as Shown[];
 }
 
-describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({ commit, format, programs }) => {
+describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({ commit, format }) => {
   // 0.4.0 did not store the headers of a survivor, so `running-new`, which has one, must not share the outcome of `running`.
   const [once, never] =
     format === 4 ? [[...runOnce, 'running-new'], neverRun] : [runOnce, [...neverRun, 'running-new']];
@@ -105,7 +106,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
   let ranWithoutOperator: Record<string, readonly string[]>;
 
   beforeAll(async () => {
-    releasedWorker = unpackProgram(programs.commit, 'worker');
+    releasedWorker = unpackProgram(lastRelease.commit, 'worker');
     lab = await openConnectionLab(await openWorkflowLab(namespace, { plain: true }), rabbit);
     dataApi = await startTestDataApi(lab.cluster, '127.7.3.4');
     shownByRelease = (await loadConnections(lab, `${commit}/format-4`)).shown;
@@ -246,7 +247,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
         const { broker, results: redisUrl } = lab.connections[connection];
         const worker = await startLaunched({
           app: join(import.meta.dirname, '../celery/pods.py'),
-          launcher: releasedLauncher(programs.commit),
+          launcher: releasedLauncher(lastRelease.commit),
           connection: { broker, results: redisUrl },
           podUid: `pod-of-${queue}`,
           queues: [queue],
@@ -311,7 +312,7 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
 
     test('the kubectl plugin runs a task, lists the keys of a queue with per-key limits, and shows stored task logs', async () => {
       const plugin = (...args: string[]) =>
-        runPlugin(programs.commit, lab.cluster.kubeconfigPath, [...args, '-n', namespace]);
+        runPlugin(lastRelease.commit, lab.cluster.kubeconfigPath, [...args, '-n', namespace]);
       expect(await plugin('call', 'add', '--args', '[20, 22]')).toBe('42');
       expect(await plugin('keys', 'redis-rated')).toMatch(/^1 +0 +0 +"acme"$/m);
       expect(await plugin('tasks', 'show', 'failed')).toContain('printed failed');

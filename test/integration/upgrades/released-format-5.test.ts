@@ -29,6 +29,7 @@ import {
   type AllShown,
   type Shown,
 } from '../../released/shown-by-data-api.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { testedRecordings } from '../../released/tested-releases.ts';
 import { startTestDataApi } from '../../support/data-api.ts';
 import { startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
@@ -65,7 +66,7 @@ const endingInCelery = { chain: 10, 'python-chord': [3, 4, 5] };
 const runOnce = ['member', 'held', 'not-revoked', 'acme', 'globex', 'scheduled', 'first', 'second'];
 const neverRun = ['by-id', 'by-stamp', 'not-sent', 'acme-merged', 'scheduled-merged'];
 
-describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
+describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   const celeryWorkers: BoundProcess[] = [];
   let lab: ConnectionLab;
@@ -75,10 +76,10 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
   let shownByRelease: AllShown;
 
   beforeAll(async () => {
-    releasedWorker = unpackProgram(programs.commit, 'worker');
+    releasedWorker = unpackProgram(lastRelease.commit, 'worker');
     lab = await openConnectionLab(await openWorkflowLab(namespace, { plain: true }), rabbit);
     await lab.worker.stop('SIGKILL');
-    clients = releasedClients(lab, programs.commit);
+    clients = releasedClients(lab, lastRelease.commit);
     dataApi = await startTestDataApi(lab.cluster, '127.7.3.8');
     shownByRelease = (await loadConnections(lab, `${commit}/format-5`)).shown;
   }, 600_000);
@@ -270,7 +271,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
     async (connection) => {
       await Promise.all([
         lab.serve(connection, `${connection}-old`, `old-${connection}`, { main: releasedWorker.main }),
-        serveWithCelery(connection, 'old-python', { launcher: releasedLauncher(programs.commit) }),
+        serveWithCelery(connection, 'old-python', { launcher: releasedLauncher(lastRelease.commit) }),
       ]);
       const rest = ['old', 'python', 'old-python', 'now', 'old-python', 'python', 'old', 'now'];
       const steps = ["task('add', 'now', 1, 1)", ...rest.map((queue) => `task('add', '${queue}', 1)`)];

@@ -8,6 +8,7 @@ import { untilStatusHas } from '../../released/format-3-stages.ts';
 import { brokerConnections, celeryApp, releasedClients } from '../../released/format-5-lab.ts';
 import { ejectionOf, ownLists, startDevicePod } from '../../released/format-6-lab.ts';
 import { loadConnections } from '../../released/load-connections.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { testedRecordings } from '../../released/tested-releases.ts';
 import { startLaunched } from '../../support/launched-celery.ts';
 import { startTestOperator } from '../../support/operator.ts';
@@ -16,7 +17,7 @@ import { callRedis } from '../../support/redis/call.ts';
 import { startWorker } from '../../support/worker-process.ts';
 import { openWorkflowLab } from '../../support/workflow-lab.ts';
 
-describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({ commit, programs }) => {
+describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({ commit }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let operator: RunningOperator;
@@ -47,7 +48,7 @@ describe.each(testedRecordings(6))('after an upgrade from Arpeggio $version', ({
         onTestFinished(async () => {
           await worker.kill();
         });
-        await releasedClients(lab, programs.commit).python(
+        await releasedClients(lab, lastRelease.commit).python(
           connection,
           `task('score', '${pod}').delay().get(timeout=90)`,
         );

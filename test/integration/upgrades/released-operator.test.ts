@@ -7,7 +7,7 @@ import { RunKeys } from '#io/runs/run-keys.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { leasePath } from '../../released/format-3-lab.ts';
 import { unpackProgram, type UnpackedProgram } from '../../released/program-archive.ts';
-import { testedReleases } from '../../released/tested-releases.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { plainConnection, withDatabase } from '../../support/connection.ts';
 import { startBoundProcess, type BoundProcess } from '../../support/processes/bound-process.ts';
 import { call, chain as chainOf, canvasClientIn, type CanvasTestClient } from '../../support/runs/canvas-client.ts';
@@ -21,7 +21,7 @@ import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts
 const patiently = { timeout: 90_000, interval: 250 };
 const names = ['a', 'b'];
 
-describe.each(testedReleases(3))('during an upgrade or rollback, the operator of Arpeggio $version', ({ commit }) => {
+describe(`during an upgrade or rollback, the operator of Arpeggio ${lastRelease.version}`, () => {
   let program: UnpackedProgram;
   let lab: WorkflowLab;
   let spaces: readonly TestNamespace[];
@@ -32,7 +32,7 @@ describe.each(testedReleases(3))('during an upgrade or rollback, the operator of
   let sentId: string;
 
   beforeAll(async () => {
-    program = unpackProgram(commit, 'operator');
+    program = unpackProgram(lastRelease.commit, 'operator');
     lab = await openWorkflowLab('a', { plain: true });
     const connection = plainConnection(withDatabase(lab.redis.url, 1));
     const other = await openTestNamespace(lab.cluster.api, 'b', connection);

@@ -1,19 +1,19 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunningOperator } from '#operator/operator.ts';
 import { unpackProgram, type UnpackedProgram } from '../../released/program-archive.ts';
-import { testedReleases } from '../../released/tested-releases.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';
 
 /** Images that users built on a released worker go on serving this operator. */
 
-describe.each(testedReleases())('with a worker of Arpeggio $version and the current operator', ({ commit }) => {
+describe(`with a worker of Arpeggio ${lastRelease.version} and the current operator`, () => {
   let released: UnpackedProgram;
   let lab: WorkflowLab;
   let operator: RunningOperator;
 
   beforeAll(async () => {
-    released = unpackProgram(commit, 'worker');
+    released = unpackProgram(lastRelease.commit, 'worker');
     lab = await openWorkflowLab('released-worker', { main: released.main, plain: true });
     operator = await startTestOperator(lab.chart);
   });

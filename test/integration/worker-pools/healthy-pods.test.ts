@@ -7,6 +7,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
 import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { withBroker } from '../../support/connection.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerKeysOf } from '../../support/redis/clients.ts';
@@ -62,20 +63,18 @@ async function openWithBusySibling(setup: Parameters<typeof open>, release?: str
   return { ...pool, free, endLongTask: () => rmSync(gate) };
 }
 
-const release060 = 'ecaf97a1';
-
 describe.each([
   ['prefork', 'Redis', undefined],
   ['TypeScript', 'RabbitMQ', undefined],
   ...inFullRun(
-    ['prefork', 'RabbitMQ', release060],
-    ['TypeScript', 'Redis', release060],
+    ['prefork', 'RabbitMQ', lastRelease.commit],
+    ['TypeScript', 'Redis', lastRelease.commit],
     ['threads', 'Redis', undefined],
     ['gevent', 'RabbitMQ', undefined],
     ['solo', 'Redis', undefined],
   ),
 ] as const)(
-  'a healthy %s pod on %s beside a busy pod of the same pool (older Arpeggio release: %s)',
+  'a healthy %s pod on %s beside a busy pod of the same pool (of the release: %s)',
   (runtime, broker, release) => {
     test('stops taking a task that has failed many times on bad input, but keeps taking other tasks', async () => {
       const { send, sendTimes, free, endLongTask } = await openWithBusySibling([runtime, broker], release);

@@ -7,7 +7,7 @@ import { whyPool } from '#core/why/pools/why-pool.ts';
 import { connectionDigestAnnotation } from '#operator/desired/deployment.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { unpackProgram } from '../../released/program-archive.ts';
-import { testedReleases } from '../../released/tested-releases.ts';
+import { lastRelease } from '../../released/releases.ts';
 import { outOfClusterEnvironment, startTestOperator } from '../../support/operator.ts';
 import { startBoundProcess } from '../../support/processes/bound-process.ts';
 import { type RunningRedis, startRedis } from '../../support/redis.ts';
@@ -36,10 +36,10 @@ afterAll(async () => {
   await Promise.all([cluster.stop(), server.stop()]);
 });
 
-/** Runs `prepare` while the operator of a release leads, and then upgrades to today's. */
-async function underReleasedOperator<Result>(commit: string, prepare: () => Promise<Result>): Promise<Result> {
+/** Runs `prepare` while the operator of the last release leads, and then upgrades to today's. */
+async function underReleasedOperator<Result>(prepare: () => Promise<Result>): Promise<Result> {
   await operator.stop();
-  const program = unpackProgram(commit, 'operator');
+  const program = unpackProgram(lastRelease.commit, 'operator');
   const env = {
     ...outOfClusterEnvironment(cluster.chart),
     KUBECONFIG: cluster.chart.kubeconfigPath,
@@ -264,19 +264,8 @@ describe.concurrent('a WorkerPool', { timeout: 600_000 }, () => {
   });
 });
 
-describe.for(['the chart', '0.7.0'])('with the RBAC role of %s, a pool', { timeout: 600_000 }, (role) => {
-  const isOld = role === '0.7.0';
+describe('a pool', { timeout: 600_000 }, () => {
   const autoscaling = { maxReplicas: 2, scaleDownDelay: '1s' };
-
-  beforeAll(async () => {
-    if (!isOld) return undefined;
-    const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
-    const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
-    const setRules = (some: object[]) =>
-      cluster.api.call('PATCH', path, { rules: some }, 'application/merge-patch+json');
-    await setRules(rules.filter(({ resources }) => !resources.join().includes('scale')));
-    return () => setRules(rules);
-  });
 
   test.concurrent.for([
     { reason: 'DeploymentRefused', change: { resources: { requests: { memmory: '1Gi' } }, verifyTemplate: true } },
@@ -298,7 +287,7 @@ describe.for(['the chart', '0.7.0'])('with the RBAC role of %s, a pool', { timeo
     },
   );
 
-  test.concurrent(`${isOld ? 'names the missing permission' : 'keeps scaling'} if an admission policy forbids updates of its Deployment`, async ({
+  test.concurrent('keeps scaling if an admission policy forbids updates of its Deployment', async ({
     expect,
     onTestFinished,
   }) => {
@@ -321,10 +310,8 @@ describe.for(['the chart', '0.7.0'])('with the RBAC role of %s, a pool', { timeo
     const update = () => lab.kubectl('label deployment cpu a=b --dry-run=server').catch(String);
     await expect.poll(update, patiently).toContain('denied');
     await lab.redis.lpush('work', '{}', '{}');
-    await expect
-      .poll(lab.message, patiently)
-      .toMatch(isOld ? /cannot be resized.*deployments\/scale/ : /keeps scaling/);
-    await expect.poll(lab.running, patiently).toEqual(isOld ? [] : ['shop:1', 'shop:1']);
+    await expect.poll(lab.message, patiently).toMatch(/keeps scaling/);
+    await expect.poll(lab.running, patiently).toEqual(['shop:1', 'shop:1']);
     await lab.redis.del('work');
     await expect.poll(lab.running, patiently).toEqual([]);
   });
@@ -340,10 +327,9 @@ describe.for(['the chart', '0.7.0'])('with the RBAC role of %s, a pool', { timeo
     await lab.kubectl('scale deployment cpu --replicas=1');
     await expect.poll(replicas, patiently).toBe(2);
     await lab.kubectl('autoscale deployment cpu --name=leftover --max=1');
-    const command = isOld ? 'get horizontalpodautoscalers' : 'delete horizontalpodautoscaler leftover';
+    const command = 'delete horizontalpodautoscaler leftover';
     await expect.poll(findings, patiently).toEqual([`kubectl ${command} -n ${lab.space.name}`]);
     expect([await replicas(), (await lab.pool()).status?.why]).toEqual([1, 'OtherScaler']);
-    if (isOld) return;
     await lab.kubectl(command);
     await expect.poll(replicas, patiently).toBe(2);
     await expect.poll(findings, patiently).toEqual([]);
@@ -397,46 +383,46 @@ describe("a WorkerPool's broker connection Secret", { timeout: 600_000 }, () => 
     await expect.poll(async () => (await lab.uids()).filter((uid) => before.includes(uid)), patiently).toEqual([]);
   });
 
-  test.for(testedReleases(7))(
-    "does not appear changed after an upgrade from operator $version, so the pool's pod is not replaced",
-    async ({ commit }, { expect, onTestFinished }) => {
-      const stateOf = async ({ deployment, uids }: Lab) => {
-        const annotations = (await deployment()).metadata!.annotations!;
-        return [annotations[connectionDigestAnnotation], annotations['arpeggio.dev/quota-rollout'], await uids()];
-      };
-      const [lab, before] = await underReleasedOperator(commit, async () => {
-        const opened = await openPool({ expect, onTestFinished }, { replicas: 1, ...cpu('100m') }, '100m');
-        await opened.until('Ready');
-        await opened.kubectl('annotate secret arpeggio stamped=now');
-        await opened.change({ image: 'shop:2', ...unpullable });
-        await expect.poll(opened.message, patiently).toContain('were restored');
-        return [opened, await stateOf(opened)] as const;
-      });
-      expect(before).not.toContain(undefined);
-      await untilSeen(lab, 'TemplateFailed');
-      expect(await stateOf(lab)).toEqual(before);
-    },
-  );
+  test("does not appear changed after an upgrade from the last release, so the pool's pod is not replaced", async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const stateOf = async ({ deployment, uids }: Lab) => {
+      const annotations = (await deployment()).metadata!.annotations!;
+      return [annotations[connectionDigestAnnotation], annotations['arpeggio.dev/quota-rollout'], await uids()];
+    };
+    const [lab, before] = await underReleasedOperator(async () => {
+      const opened = await openPool({ expect, onTestFinished }, { replicas: 1, ...cpu('100m') }, '100m');
+      await opened.until('Ready');
+      await opened.kubectl('annotate secret arpeggio stamped=now');
+      await opened.change({ image: 'shop:2', ...unpullable });
+      await expect.poll(opened.message, patiently).toContain('were restored');
+      return [opened, await stateOf(opened)] as const;
+    });
+    expect(before).not.toContain(undefined);
+    await untilSeen(lab, 'TemplateFailed');
+    expect(await stateOf(lab)).toEqual(before);
+  });
 
-  test.for(testedReleases(3))(
-    'can be annotated after an upgrade from operator $version without causing a busy pod to be replaced',
-    async ({ commit }, { expect, onTestFinished }) => {
-      const lab = await underReleasedOperator(commit, async () => {
-        const opened = await openPool({ expect, onTestFinished }, { replicas: 1 });
-        await opened.until('Ready');
-        await opened.hold((await opened.uids())[0]!);
-        return opened;
-      });
-      const before = await lab.uids();
-      // Until the digest is recorded, any write to the Secret counts as a change. `Ready` may be the old operator's.
-      const annotations = async () => (await lab.deployment()).metadata?.annotations;
-      await expect.poll(annotations, patiently).toHaveProperty([connectionDigestAnnotation]);
-      await untilSeen(lab);
-      await lab.kubectl('annotate secret arpeggio stamped=now');
-      await untilSeen(lab);
-      expect(await lab.uids()).toEqual(before);
-      await lab.merge(lab.path('secrets/arpeggio'), { stringData: { prioritySeparator: ':' } });
-      await expect.poll(lab.uids, patiently).not.toContain(before[0]);
-    },
-  );
+  test('can be annotated after an upgrade from the last release without causing a busy pod to be replaced', async ({
+    expect,
+    onTestFinished,
+  }) => {
+    const lab = await underReleasedOperator(async () => {
+      const opened = await openPool({ expect, onTestFinished }, { replicas: 1 });
+      await opened.until('Ready');
+      await opened.hold((await opened.uids())[0]!);
+      return opened;
+    });
+    const before = await lab.uids();
+    // Until the digest is recorded, any write to the Secret counts as a change. `Ready` may be the old operator's.
+    const annotations = async () => (await lab.deployment()).metadata?.annotations;
+    await expect.poll(annotations, patiently).toHaveProperty([connectionDigestAnnotation]);
+    await untilSeen(lab);
+    await lab.kubectl('annotate secret arpeggio stamped=now');
+    await untilSeen(lab);
+    expect(await lab.uids()).toEqual(before);
+    await lab.merge(lab.path('secrets/arpeggio'), { stringData: { prioritySeparator: ':' } });
+    await expect.poll(lab.uids, patiently).not.toContain(before[0]);
+  });
 });
