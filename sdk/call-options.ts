@@ -140,7 +140,7 @@ const callChecks: Readonly<Record<keyof CallOptions, Check>> = {
   timeLimit: limit,
   softTimeLimit: limit,
   headers(value) {
-    if (typeof value !== 'object' || value === null || Array.isArray(value)) return 'give an object';
+    if (typeof value !== 'object' || value === null || Symbol.iterator in value) return 'give an object';
     const reserved = Object.keys(value).find((name) => !isClientHeader(name));
     return reserved === undefined ? undefined : `rename ${reserved}, which only Celery and Arpeggio set`;
   },

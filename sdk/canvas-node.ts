@@ -6,7 +6,8 @@ import { mapLimitNames } from '#core/from-celery/map-task.ts';
 import { stepTask } from '#core/from-celery/step-task.ts';
 import { cacheOption } from '#core/from-celery/options/cache-option.ts';
 import { retryOption } from '#core/from-celery/options/retry-option.ts';
-import { encodeValue } from '#worker/tasks/values/encode-value.ts';
+import { EncodeError, encodeValue } from '#worker/tasks/values/encode-value.ts';
+import { lossOf } from '#worker/tasks/values/hidden-contents.ts';
 import type { CallOptions } from './call-options.ts';
 
 /** A canvas as immutable plain data. Arguments are already JSON text, so the caller may reuse its objects. */
@@ -39,6 +40,8 @@ export function encodeArguments(args: readonly unknown[]): readonly JsonText[] {
 
 /** Encodes each defined property as JSON. Throws `EncodeError`. */
 export function encodeNamed(values: object): Map<string, JsonText> {
+  const loss = lossOf(values);
+  if (loss !== undefined) throw new EncodeError(`the keyword arguments or headers are ${loss}`);
   const texts = new Map<string, JsonText>();
   for (const name of Object.keys(values)) {
     const value: unknown = Reflect.get(values, name);

@@ -125,7 +125,7 @@ export interface RunOutcome {
 
 /**
  * The type of a result after a round trip through JSON. `None` replaces `undefined`, which becomes null except in an
- * object.
+ * object. A BigInt arrives as a number if it is a safe integer.
  */
 export type Received<T, None = null> = unknown extends T
   ? T
@@ -135,15 +135,15 @@ export type Received<T, None = null> = unknown extends T
       T extends void
       ? None
       : T extends bigint
-        ? number
+        ? bigint | number
         : ReceivedObject<T>;
 
 type ReceivedObject<T> = T extends Uint8Array | Uint8ClampedArray | ArrayBuffer | DataView
   ? Uint8Array
   : T extends ArrayBufferView
-    ? number[]
+    ? (T extends BigInt64Array | BigUint64Array ? bigint | number : number)[]
     : T extends { toJSON(): infer Json }
-      ? Json
+      ? Received<Json>
       : T extends ReadonlyMap<unknown, infer Value>
         ? Record<string, Received<Value, undefined>>
         : T extends ReadonlySet<infer Item>

@@ -2,8 +2,8 @@
 // of megabytes, without parsing the arguments of their tasks.
 import { isParseable } from './count-json-values.ts';
 import { endOfString, endOfValue, skipSpace, unquote } from './json-span.ts';
-import { parseJson, type JsonText } from './json-text.ts';
-import { parsePythonJson } from './python-json.ts';
+import type { JsonText } from './json-text.ts';
+import { parseKeepingNumbers } from './python-json.ts';
 
 /**
  * Arrays and objects of at least this length have their end position indexed. Shorter ones are rescanned when skipped.
@@ -96,16 +96,12 @@ export class JsonPart {
 }
 
 /**
- * Parses JSON as Python writes it. Numbers keep their original text, unless the input contains `NaN` or `Infinity`.
- * Throws SyntaxError for invalid input, and RangeError if it has too many values to parse safely.
+ * Parses JSON as Python writes it. Numbers keep their original text. Throws SyntaxError for invalid input, and
+ * RangeError if it has too many values to parse safely.
  */
 export function parseLosslessJson(text: string): unknown {
   if (!isParseable(text)) throw new RangeError('the JSON has too many values to parse');
-  try {
-    return parseJson(text);
-  } catch {
-    return parsePythonJson(text);
-  }
+  return parseKeepingNumbers(text);
 }
 
 function indexLongValues(text: string): ReadonlyMap<number, number> {

@@ -40,9 +40,19 @@ export function parseJson(text: string): unknown {
   return lossyNumber.test(text) ? json.parse(text, keepNumberText) : json.parse(text);
 }
 
-/** Writes a value as JSON. Numbers kept by `parseJson` come back as they were written, and keys keep their order. */
+/**
+ * Writes a value as JSON. Numbers kept by `parseJson` come back as they were written, a BigInt has all its digits, and
+ * keys keep their order.
+ */
 export function stringifyJson(value: unknown): JsonText {
-  return ((JSON.stringify(value) as string | undefined) ?? 'null') as JsonText;
+  try {
+    return ((JSON.stringify(value) as string | undefined) ?? 'null') as JsonText;
+  } catch {
+    // A replacer is slow, so it is used only once a BigInt may have been refused.
+    return JSON.stringify(value, (_, item: unknown) =>
+      typeof item === 'bigint' ? rawNumber(String(item)) : item,
+    ) as JsonText;
+  }
 }
 
 /** A number that is written with exactly this text, which must be a valid JSON number. */

@@ -1,8 +1,8 @@
 // Converts task messages between Celery's two wire formats: the JSON envelope that it stores in a Redis list, and the
 // AMQP message that it sends to RabbitMQ. The rest of Arpeggio works with the Redis form.
-import { objectOf, stringOf, type Fields } from '../base/json-fields.ts';
-import { parseJson, stringifyJson } from '../base/json-text.ts';
-import { parsePythonJson } from '../base/python-json.ts';
+import { jsonIn, objectOf, stringOf, type Fields } from '../base/json-fields.ts';
+import { stringifyJson } from '../base/json-text.ts';
+import { parseKeepingNumbers } from '../base/python-json.ts';
 
 /** A task message as RabbitMQ carries it. Undefined properties are absent. */
 export interface AmqpMessage {
@@ -32,7 +32,7 @@ export interface AmqpRoute {
  * for text that is not such a message.
  */
 export function amqpFromText(text: string): AmqpMessage | undefined {
-  const envelope = objectOf(parsed(text));
+  const envelope = objectOf(jsonIn(text, parseKeepingNumbers));
   const headers = objectOf(envelope?.['headers']);
   const body = envelope?.['body'];
   if (envelope === undefined || headers === undefined || typeof body !== 'string') return undefined;
@@ -113,18 +113,6 @@ function applicationHeaders(headers: Fields): Fields {
   );
   const first = firstHeaders.filter((name) => Object.hasOwn(headers, name));
   return Object.fromEntries([...first, ...names].map((name) => [name, headers[name]]));
-}
-
-function parsed(text: string): unknown {
-  for (const parse of [parseJson, parsePythonJson]) {
-    try {
-      return parse(text);
-    } catch {
-      // Try the next parser: only the first preserves the text of numbers, and only the second accepts NaN and
-      // Infinity.
-    }
-  }
-  return undefined;
 }
 
 /** Text as the base64 of its UTF-8 bytes. */

@@ -115,7 +115,7 @@ function decodeRest(raw: string, headers: Fields, properties: Fields, body: Body
     ignoreResult: typeof headers['ignore_result'] === 'boolean' ? headers['ignore_result'] : null,
     replacedTaskNesting: numberOr(headers['replaced_task_nesting'], 0),
     stampedHeaders: textOr(headers['stamped_headers'], nullText),
-    stamps: textOr(headers['stamps'], '{}' as JsonText),
+    stamps: stampsOf(raw, headers),
     headers: customHeaders(raw, headers),
     replyTo: stringOr(properties['reply_to'], ''),
     priority: numberOr(properties['priority'], 0),
@@ -142,9 +142,18 @@ function customHeaders(raw: string, headers: Fields): ReadonlyMap<string, JsonTe
   if (names.every((name) => hasOnlyStrings(headers[name], 2))) {
     return new Map(names.map((name) => [name, stringifyJson(headers[name])]));
   }
+  return new Map([...headerTextsOf(raw)].filter(([name]) => !knownHeaders.has(name)));
+}
+
+/** Stamps are passed on to a retry and to the next step, so their numbers stay as written too. */
+function stampsOf(raw: string, { stamps }: Fields): JsonText {
+  const written = hasOnlyStrings(stamps ?? '', 2) ? undefined : headerTextsOf(raw).get('stamps');
+  return written ?? textOr(stamps, '{}' as JsonText);
+}
+
+function headerTextsOf(raw: string): ReadonlyMap<string, JsonText> {
   const span = topLevelSpan(raw, 'headers');
-  const all = span === undefined ? undefined : entries(raw.slice(span[0], span[1]));
-  return new Map([...(all ?? none)].filter(([name]) => !knownHeaders.has(name)));
+  return (span === undefined ? undefined : entries(raw.slice(span[0], span[1]))) ?? none;
 }
 
 function hasOnlyStrings(value: unknown, depth: number): boolean {

@@ -1,4 +1,4 @@
-import { stringifyJson } from '../base/json-text.ts';
+import { isRawNumber, stringifyJson } from '../base/json-text.ts';
 
 /** Approximates Python's `repr` of a JSON value, for people to read. */
 export function pythonRepr(value: unknown): string {
@@ -6,7 +6,7 @@ export function pythonRepr(value: unknown): string {
   if (typeof value === 'boolean') return value ? 'True' : 'False';
   if (typeof value === 'string') return quotePython(value);
   if (Array.isArray(value)) return `[${value.map(pythonRepr).join(', ')}]`;
-  if (typeof value !== 'object') return stringifyJson(value);
+  if (typeof value !== 'object' || isRawNumber(value)) return stringifyJson(value);
   return `{${Object.entries(value)
     .map(([key, item]) => `${quotePython(key)}: ${pythonRepr(item)}`)
     .join(', ')}}`;

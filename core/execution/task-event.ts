@@ -1,6 +1,6 @@
 // Builds the Celery monitoring events that a worker sends for a task: `task-received`, `task-started`,
 // `task-succeeded`, `task-failed` and so on.
-import { parsePythonJson } from '../base/python-json.ts';
+import { parseKeepingNumbers } from '../base/python-json.ts';
 import type { JsonText } from '../base/json-text.ts';
 import { exceptionRepr } from '../celery/results/exception.ts';
 import { pythonRepr } from '../celery/python-repr.ts';
@@ -56,12 +56,12 @@ const maxReprLength = 1_024;
 
 function resultRepr(text: JsonText): string {
   // A long text is not parsed, because that would block other tasks.
-  return truncateRepr(text.length > maxReprLength ? text : pythonRepr(parsePythonJson(text)));
+  return truncateRepr(text.length > maxReprLength ? text : pythonRepr(parseKeepingNumbers(text)));
 }
 
 /** Formats an exception, given as JSON in the form of the result store. */
 function storedExceptionRepr(text: JsonText): string {
-  const { exc_type: type, exc_message: args } = parsePythonJson(text) as { exc_type: string; exc_message: unknown };
+  const { exc_type: type, exc_message: args } = parseKeepingNumbers(text) as { exc_type: string; exc_message: unknown };
   return truncateRepr(exceptionRepr({ type, messageText: JSON.stringify(args) as JsonText, module: '' }));
 }
 

@@ -1,6 +1,6 @@
 // Parses and evaluates the `when` condition of a step: a CEL expression over the incoming value, the results and states
 // of earlier steps, and the run's name.
-import { isRawNumber, parseJson, type JsonText } from '#core/base/json-text.ts';
+import { isRawNumber, parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
@@ -152,9 +152,11 @@ export function expressionValueOf(text: JsonText): unknown {
 }
 
 function convert(value: unknown): unknown {
-  // `parseJson` returns a RawNumber for every number whose text matters, so a plain number loses nothing here.
-  if (typeof value === 'number') return Number.isInteger(value) ? BigInt(value) : value;
-  if (isRawNumber(value)) return isExact(value.rawJSON) ? BigInt(value.rawJSON) : Number(value.rawJSON);
+  if (typeof value === 'number' || isRawNumber(value)) {
+    // Only the text is exact: `1234567890123456800` is how JavaScript prints the double 1234567890123456768.
+    const source = stringifyJson(value);
+    return isExact(source) ? BigInt(source) : Number(source);
+  }
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(convert);
   if (isOmitted(value)) return unreadable;

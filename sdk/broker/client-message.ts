@@ -3,9 +3,11 @@
 // the operator reads.
 import { randomUUID } from 'node:crypto';
 import { isoOf } from '#core/base/iso-date.ts';
+import { fieldsOf } from '#core/base/json-fields.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
+import { parseWithBigInts } from '#core/base/python-json.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { headerFields } from '#core/celery/headers/client-headers.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
@@ -14,9 +16,11 @@ import { cleanTitle, titleHeader } from '#core/resources/workflow/run-title.ts';
 import { signalTask } from '#core/from-celery/signal-call.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { runningTaskId } from '#worker/tasks/running-task-id.ts';
+import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import {
   encodeNamed,
   finallyText,
+  hasOption,
   isSingleTask,
   signatureText,
   wirePriority,
@@ -72,9 +76,21 @@ function draftOf({ id, what, run }: Sending, context: MessageContext): Draft {
     const kwargsText = objectOf(new Map([...runArgumentsOf(run), ['parameters', what.parameters]]));
     return { id, task: runTask, queue: context.canvasQueue, argsText: stringifyJson([what.template]), kwargsText };
   }
+  if (context.servesHighestFirst && hasOption(what, 'headers', (headers) => !fitsAmqp(headers)))
+    throw new TypeError(
+      'a header has NaN, Infinity or an integer beyond 64 bits, which would change on RabbitMQ; send it as a string',
+    );
   const isPlain = isSingleTask(what) && Object.keys(run).length === 0 && what.options.cache === undefined;
   const queue = isPlain ? what.options.queue : undefined;
   return queue === undefined ? runDraft(what, { id, run }, context) : { id, queue, ...taskDraft(what, context) };
+}
+
+function fitsAmqp(headers: object): boolean {
+  const fits = (value: unknown): boolean => {
+    if (typeof value === 'bigint') return BigInt.asIntN(64, value) === value;
+    return typeof value === 'number' ? Number.isFinite(value) : Object.values(fieldsOf(value)).every(fits);
+  };
+  return fits(parseWithBigInts(encodeValue(headers)));
 }
 
 /** The title is sent as a header. */

@@ -2,7 +2,7 @@
 import { errorText } from '#core/base/error-text.ts';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { parsePythonJson } from '#core/base/python-json.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { heldOnlyArgument } from '#core/celery/control/inspection.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
@@ -12,7 +12,7 @@ import type { ControlCommand, ControlledWorker } from './controlled-worker.ts';
 
 /** The running tasks. */
 export const active: ControlCommand = ({ arguments: args }, { runs, settings }) => {
-  const read = args['safe'] === true ? truncated : parsePythonJson;
+  const read = args['safe'] === true ? truncated : parseKeepingNumbers;
   return runs.running.map(({ message, startedMs }) => ({
     ...taskInfo(message, settings, read),
     time_start: startedMs / 1_000,
@@ -79,7 +79,7 @@ function truncated(text: string): string {
 function taskInfo(
   message: TaskMessage,
   { hostname }: WorkerSettings,
-  read: (text: JsonText) => unknown = parsePythonJson,
+  read: (text: JsonText) => unknown = parseKeepingNumbers,
 ): object {
   const { id, task, routingKey, priority, redelivered } = message;
   return {

@@ -1,4 +1,5 @@
 // Formats an entry that a task logged as a line of plain text, for the log that is stored with its attempt.
+import { stringifyJson } from '#core/base/json-text.ts';
 import type { LogLevel } from '../tasks/calls/call.ts';
 
 const levels = ['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'];
@@ -15,9 +16,9 @@ export function formatLogLine(level: LogLevel, message: unknown, fields: object 
 }
 
 function textOf(value: unknown): string {
-  if (typeof value === 'bigint' || value === undefined) return String(value);
+  if (value === undefined) return String(value);
   try {
-    return JSON.stringify(value);
+    return stringifyJson(value);
   } catch {
     return '(not JSON)';
   }

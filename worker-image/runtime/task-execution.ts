@@ -1,7 +1,6 @@
 // The control state of one running task: its abort signal, its soft and hard time limits, and its revocation. It also
 // builds the call, with the request that the task's code sees.
 import { limits } from '#core/base/limits.ts';
-import { parsePythonJson } from '#core/base/python-json.ts';
 import { uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { replacedCallsHeader } from '#core/celery/headers/running-primary.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
@@ -9,6 +8,7 @@ import type { Outcome } from '#core/execution/outcome.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { CallLogging, TaskCall } from '../tasks/calls/call.ts';
 import { stopError, type StopReason } from '../tasks/errors/stop-error.ts';
+import { decodeValue } from '../tasks/values/typed-value.ts';
 import type { WorkerClock } from './worker-clock.ts';
 
 /** How long a task whose result is no longer needed may take to stop by itself. */
@@ -151,6 +151,6 @@ function visibleHeadersOf(headers: TaskMessage['headers']): Readonly<Record<stri
   const values: [string, unknown][] = [];
   // The headers of deduplication are hidden, because a task may pass its headers on to the tasks that it sends.
   for (const [name, text] of headers)
-    if (name !== uniqueHeader && name !== replacedCallsHeader) values.push([name, parsePythonJson(text)]);
+    if (name !== uniqueHeader && name !== replacedCallsHeader) values.push([name, decodeValue(text)]);
   return Object.fromEntries(values);
 }

@@ -1,6 +1,8 @@
 // Builds and encodes exceptions in the form that Celery's result backend stores: `exc_type`, `exc_message` and
 // `exc_module`.
+import { jsonIn } from '../../base/json-fields.ts';
 import { stringifyJson, type JsonText } from '../../base/json-text.ts';
+import { parseKeepingNumbers } from '../../base/python-json.ts';
 import { pythonRepr } from '../python-repr.ts';
 
 /** An exception as Celery stores it. Its names are only data, and are never resolved to code. */
@@ -47,12 +49,7 @@ export function encodeException({ type, messageText, module, bases = [] }: Celer
 
 /** Formats an exception as Python does, `Boom('kaput', 42)`. Celery quotes an exception within another in this form. */
 export function exceptionRepr({ type, messageText }: CeleryException): string {
-  let args: unknown;
-  try {
-    args = JSON.parse(messageText);
-  } catch {
-    args = [];
-  }
-  const list: readonly unknown[] = Array.isArray(args) ? args : [args];
+  const args = jsonIn(messageText, parseKeepingNumbers);
+  const list: readonly unknown[] = Array.isArray(args) ? args : args === undefined ? [] : [args];
   return `${type}(${list.map(pythonRepr).join(', ')})`;
 }

@@ -4,7 +4,7 @@ import { defined } from '../../base/defined.ts';
 import { stringOf } from '../../base/json-fields.ts';
 import { quote, topLevelSpan } from '../../base/json-span.ts';
 import { nullText, stringifyJson, type JsonText } from '../../base/json-text.ts';
-import { isPythonJson, parsePythonJson } from '../../base/python-json.ts';
+import { isPythonJson, parseKeepingNumbers, parsePythonJson } from '../../base/python-json.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { malformed, type DecodeError } from '../decode-error.ts';
 import { addedField, clearedField, decodeCleared, type Clearable } from '../headers/continuation-placeholders.ts';
@@ -278,7 +278,7 @@ function exceptionOf(status: TaskStatus, text: string, result: unknown): Excepti
 /** Formats the arguments of an exception for display. A single string has no quotes. */
 export function formatExceptionArguments(messageText: JsonText | undefined): string {
   if (messageText === undefined) return '';
-  const args = parsePythonJson(messageText) as unknown[];
+  const args = parseKeepingNumbers(messageText) as unknown[];
   const [only] = args;
   if (args.length === 1 && typeof only === 'string') return only;
   return args.map((each) => (typeof each === 'string' ? each : stringifyJson(each))).join(', ');

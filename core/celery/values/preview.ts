@@ -1,8 +1,8 @@
 // The preview of a binary result: its JSON without the arrays, the bytes and the long fields. The worker stores it
 // beside the reference, so that conditions and users can read a model's metrics without downloading the model.
 // `python/arpeggio_launcher/large_values/preview.py` implements the same rules.
-import { isRawNumber, rawNumber, type JsonText } from '../../base/json-text.ts';
-import { parsePythonJson, pythonNumber, stringifyPythonJson } from '../../base/python-json.ts';
+import { isRawNumber, type JsonText } from '../../base/json-text.ts';
+import { numberAsWritten, parsePythonJson, pythonNumber, stringifyPythonJson } from '../../base/python-json.ts';
 import type { BinaryValue } from './binary-value.ts';
 
 /** The field of a stored result that has the preview. The reference itself stays as older operators expect it. */
@@ -24,9 +24,7 @@ export function isOmitted(value: unknown): boolean {
 
 /** Returns undefined if the result has no small field. */
 export function previewOf({ valueText, key }: Pick<BinaryValue, 'valueText' | 'key'>): JsonText | undefined {
-  const value = parsePythonJson(valueText, (_, item, { source }) =>
-    typeof item === 'number' ? (Number.isFinite(item) && source !== undefined ? rawNumber(source) : item) : item,
-  );
+  const value = parsePythonJson(valueText, numberAsWritten);
   const preview = shrink(value, key);
   return preview === omitted ? undefined : textOf(preview);
 }

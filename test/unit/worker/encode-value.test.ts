@@ -1,6 +1,11 @@
-import { describe, expect, test } from 'vitest';
+import { Readable } from 'node:stream';
+import { runInNewContext } from 'node:vm';
+import fc from 'fast-check';
+import { describe, expect, onTestFinished, test } from 'vitest';
+import type { JsonText } from '#core/base/json-text.ts';
 import { EncodeError, encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { decodeValue } from '#worker/tasks/values/typed-value.ts';
+import { valueArbitrary } from '../../support/random-values.ts';
 
 const circle: { self?: unknown } = {};
 circle.self = { back: circle };
@@ -8,6 +13,36 @@ circle.self = { back: circle };
 class Point {
   readonly x = 1;
   readonly move = (): number => this.x;
+}
+
+class Money {
+  readonly #cents = 1250;
+
+  get cents(): number {
+    return this.#cents;
+  }
+}
+
+class Price extends Money {
+  readonly currency = 'EUR';
+}
+
+class Token {
+  readonly #secret = 'abc';
+  readonly reveal = (): string => this.#secret;
+}
+
+class Customer {
+  readonly name = 'acme';
+  readonly #cache = new Map<string, string>();
+
+  get label(): string {
+    return this.#cache.get(this.name) ?? this.name;
+  }
+}
+
+class Filter {
+  declare readonly name?: string;
 }
 
 const png = [137, 80, 78, 71];
@@ -36,6 +71,24 @@ describe('the return value of a task', () => {
     },
     { what: 'text that looks like such numbers', value: ['1e999', Infinity], text: '["1e999",Infinity]' },
     { what: 'a long integer', value: { n: 2n ** 70n }, text: '{"n":1180591620717411303424}' },
+    { what: 'a small BigInt', value: 5n, text: '5' },
+    { what: 'a whole number that is not safe', value: [1e20, -(2 ** 60)], text: '[1e+20,-1.152921504606847e+18]' },
+    { what: 'negative zero, which Python reads as the integer 0', value: -0, text: '-0' },
+    { what: 'a boxed number', value: [Object(Number.NaN), Object(2n ** 60n)], text: '[NaN,1152921504606846976]' },
+    {
+      what: 'an object whose toJSON returns what JSON lacks',
+      value: { toJSON: () => [Infinity, 2n ** 60n, new Set([1]), new Date(0)].map((each) => ({ toJSON: () => each })) },
+      text: '[Infinity,1152921504606846976,[1],{"__type__":"datetime","__value__":"1970-01-01T00:00:00.000000+00:00"}]',
+    },
+    { what: 'an instance with public data and a private cache', value: new Customer(), text: '{"name":"acme"}' },
+    { what: 'an instance whose optional fields are not set', value: new Filter(), text: '{}' },
+    { what: 'an empty object without a prototype', value: Object.create(null), text: '{}' },
+    { what: 'an empty object of another realm', value: runInNewContext('({})'), text: '{}' },
+    {
+      what: 'an AggregateError',
+      value: new AggregateError([new Error('one')], 'all'),
+      text: '{"name":"AggregateError","message":"all","errors":[{"name":"Error","message":"one"}]}',
+    },
     { what: 'a Map', value: new Map<unknown, unknown>([['a', new Map([[1, 2]])]]), text: '{"a":{"1":2}}' },
     { what: 'a Set', value: { seen: new Set(['a', 'b']) }, text: '{"seen":["a","b"]}' },
     { what: 'nothing', value: undefined, text: 'null' },
@@ -73,6 +126,32 @@ describe('the return value of a task', () => {
       value: new Date('+010000-01-01T00:00:00Z'),
       why: "a date outside the range of Python's datetime",
     },
+    {
+      what: 'an instance with only private fields',
+      value: [new Money()],
+      why: '"0" is an instance of Money, which would be serialized as an empty object; give the class a toJSON',
+    },
+    { what: 'an instance with a private field and a function', value: new Token(), why: 'an instance of Token' },
+    {
+      what: 'an instance with a public and a private property',
+      value: new Price(),
+      why: 'an instance of Price, whose property cents is in a private field',
+    },
+    { what: 'an object that inherits its data', value: Object.create({ id: 1 }), why: 'an empty object' },
+    {
+      what: 'a filter whose operator is a symbol',
+      value: { age: { [Symbol('gt')]: 5 } },
+      why: '"age" is an object whose keys are symbols',
+    },
+    { what: 'a symbol in an object', value: { state: Symbol('paid') }, why: '"state" is a symbol' },
+    { what: 'a stream', value: Readable.from(['a']), why: 'the value is a stream' },
+    { what: 'a promise with properties', value: [Object.assign(Promise.resolve(), { pid: 1 })], why: 'await it' },
+    { what: 'a Map by symbols', value: new Map([[Symbol('a'), 1]]), why: 'keys are symbols' },
+    {
+      what: 'a Map whose keys collide',
+      value: new Map<unknown, number>().set(1, 1).set('1', 2),
+      why: 'equal as strings',
+    },
     { what: 'a Map by objects', value: new Map([[{}, 1]]), why: 'keys are objects' },
     {
       what: 'a value that contains itself',
@@ -92,5 +171,32 @@ describe('the return value of a task', () => {
   test('arrives unchanged at the next task', () => {
     const value = { image: Uint8Array.from(png), at: new Date(1_767_323_045_678), sizes: [Infinity, 0.5] };
     expect(decodeValue(encodeValue(value))).toEqual(value);
+  });
+
+  test('keeps a BigInt as an integer in an app that gives BigInt a toJSON', () => {
+    Object.defineProperty(BigInt.prototype, 'toJSON', { value: () => 'text', configurable: true });
+    onTestFinished(() => void Reflect.deleteProperty(BigInt.prototype, 'toJSON'));
+    expect(encodeValue([2n ** 60n])).toBe('[1152921504606846976]');
+  });
+});
+
+describe('a number in an argument', () => {
+  test.each<{ text: string; value: unknown }>([
+    { text: '9007199254740991', value: 2 ** 53 - 1 },
+    { text: '9007199254740992', value: 2n ** 53n },
+    { text: '[NaN, -1234567890123456789]', value: [Number.NaN, -1234567890123456789n] },
+    { text: '1234567890123456789.0', value: Number(1234567890123456789n) },
+    { text: '[1.0, 1e20, "1234567890123456789"]', value: [1, 1e20, '1234567890123456789'] },
+    { text: '{"__type__": "row", "__value__": 1234567890123456789}', value: 1234567890123456789n },
+  ])('is a BigInt only if it is an integer that is not safe: $text', ({ text, value }) => {
+    expect(decodeValue(text as JsonText)).toEqual(value);
+  });
+
+  test('keeps its value and its type in any value, also when it is encoded and decoded again', () => {
+    const property = fc.property(valueArbitrary(), ({ text, value }) => {
+      expect(decodeValue(text)).toEqual(value);
+      expect(decodeValue(encodeValue(value))).toEqual(value);
+    });
+    fc.assert(property, { numRuns: 1_000 });
   });
 });

@@ -6,6 +6,7 @@ import { isoOf } from '#core/base/iso-date.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { pythonNumber, stringifyPythonJson, type Replacer } from '#core/base/python-json.ts';
 import { isError } from '../errors/is-error.ts';
+import { lossOf } from './hidden-contents.ts';
 
 /** A task returned or reported a value that cannot be serialized. Celery's clients know this error by its name. */
 export class EncodeError extends Error {
@@ -79,53 +80,49 @@ function wrapBuffersIn(json: object): object {
  * made of it.
  */
 function encodeMember(this: unknown, key: string, json: unknown): unknown {
-  const value = (this as Readonly<Record<string, unknown>>)[key];
+  const original = (this as Readonly<Record<string, unknown>>)[key];
+  const value = original === json || ignoresToJson(original) ? original : json;
+  // A function within an object is a method, and is left out as JSON does. Anywhere else a value is expected.
+  if (typeof value === 'function' && key !== '' && !Array.isArray(this)) return undefined;
+  return encodeByType(key, value);
+}
+
+function encodeByType(key: string, value: unknown): unknown {
   switch (typeof value) {
     case 'number':
     case 'bigint':
       return pythonNumber(value);
     case 'function':
     case 'symbol':
-      // A function within an object is a method, and is left out as JSON does. Anywhere else a value is expected, so a
-      // function is an error.
-      if (key !== '' && !Array.isArray(this)) return undefined;
       throw new EncodeError(`${describeKey(key)} is a ${typeof value}, which cannot be serialized as JSON`);
     case 'object':
-      return value === null ? null : encodeObject(key, value, json);
+      return value === null ? null : encodeObject(key, value);
     default:
-      return json;
+      return value;
   }
 }
 
-/** The `toJSON` of dates and Buffers loses their type, so it is ignored. The `toJSON` of other objects is respected. */
-function encodeObject(key: string, value: object, json: unknown): unknown {
+/** The `toJSON` of dates and Buffers loses their type, and so does the one that many apps give to BigInt. */
+function ignoresToJson(value: unknown): boolean {
+  return typeof value === 'bigint' || types.isDate(value) || ArrayBuffer.isView(value);
+}
+
+function encodeObject(key: string, value: object): unknown {
+  if (Array.isArray(value)) return value;
+  if (Object.getPrototypeOf(value) === Object.prototype) return checkedFields(key, value);
   if (types.isDate(value)) return typedDate(key, value);
   if (types.isAnyArrayBuffer(value)) return typedBytes(new Uint8Array(value));
   if (ArrayBuffer.isView(value)) return encodeView(value);
-  return json === value ? encodeParts(key, value) : json;
-}
-
-/**
- * Encodes an object without a `toJSON`. Objects such as promises and responses are refused: JSON does not see their
- * contents, so they would arrive empty.
- */
-function encodeParts(key: string, value: object): unknown {
   if (types.isMap(value)) return encodeMap(key, value);
   if (types.isSet(value)) return [...value];
   if (isError(value)) return encodeThrown(value);
-  const kind = Object.prototype.toString.call(value).slice('[object '.length, -1);
-  const isVisibleToJson = kind === 'Object' || kind === 'Array' || types.isBoxedPrimitive(value);
-  if (isVisibleToJson || Object.keys(value).length > 0) return value;
-  throw new EncodeError(
-    `${describeKey(key)} is a ${kind}, which would be serialized as an empty object; ${adviceFor(value)}`,
-  );
+  return types.isBoxedPrimitive(value) ? encodeByType(key, value.valueOf()) : checkedFields(key, value);
 }
 
-function adviceFor(value: object): string {
-  if (types.isPromise(value)) return 'await it';
-  return Symbol.asyncIterator in value
-    ? 'collect its items with await Array.fromAsync(…), as for the list of a step with stream'
-    : 'return only the data that you need from it';
+function checkedFields(key: string, value: object): object {
+  const loss = lossOf(value);
+  if (loss === undefined) return value;
+  throw new EncodeError(`${describeKey(key)} is ${loss}`);
 }
 
 /** The range of Python's `datetime`. Python could not read a date outside it. */
@@ -160,20 +157,26 @@ function typedBytes(bytes: Uint8Array): unknown {
 
 function encodeMap(key: string, map: ReadonlyMap<unknown, unknown>): unknown {
   const entries = [...map].map(([name, value]): [string, unknown] => {
-    if (typeof name === 'object' || typeof name === 'function')
-      throw new EncodeError(`${describeKey(key)} is a Map whose keys are objects, but JSON keys must be strings`);
+    if (typeof name === 'object' || typeof name === 'function' || typeof name === 'symbol')
+      throw new EncodeError(
+        `${describeKey(key)} is a Map whose keys are ${typeof name}s, but JSON keys must be strings`,
+      );
     return [name as string, value];
   });
-  return Object.fromEntries(entries);
+  const fields = Object.fromEntries(entries);
+  if (Object.keys(fields).length === map.size) return fields;
+  throw new EncodeError(
+    `${describeKey(key)} is a Map with keys that are equal as strings, such as 1 and '1'; use keys of one type`,
+  );
 }
 
 /**
  * Encodes an error within a result, such as one from `Promise.allSettled`. JSON does not see the name and the message
- * of an error.
+ * of an error, nor the errors within an AggregateError.
  */
 function encodeThrown(error: Error): unknown {
-  const { name, message, cause } = error;
-  return Object.assign({ name, message, cause }, error);
+  const { name, message, cause, errors } = error as Partial<AggregateError>;
+  return Object.assign({ name, message, cause, errors }, error);
 }
 
 function describeKey(key: string): string {

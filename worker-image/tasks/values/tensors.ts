@@ -2,13 +2,16 @@
 // turns stored tensors, including those from NumPy, back into JavaScript arrays.
 import { randomUUID } from 'node:crypto';
 import { types } from 'node:util';
+import { fieldsOf, type Fields } from '#core/base/json-fields.ts';
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
+import { numberAsWritten, parsePythonJson } from '#core/base/python-json.ts';
 import {
   decodeBinaryValue,
   encodeBinaryValue,
   unusedTensorKey,
   isBinaryValue,
+  type BinaryValue,
   type Placeholder,
   type Tensor,
   type TensorType,
@@ -80,19 +83,30 @@ function containerKindOf(value: object, name: string): string {
 /**
  * Decodes an object of the value store for a task. Throws `ValueUnavailable` for types that JavaScript does not have.
  */
-export function decodeStoredValue(content: Uint8Array, decodeTensor = valueOf): unknown {
+export function decodeStoredValue(content: Uint8Array): unknown {
   if (!isBinaryValue(content)) return decodeValue(storedValueAsJson(content));
-  const { valueText, key, tensors } = decodeBinaryValue(content);
-  return decodeValue(valueText, (object) => {
-    const tensor = Object.hasOwn(object, key) ? tensors[Number(object[key])] : undefined;
-    return tensor === undefined ? undefined : decodeTensor(tensor, object);
+  const binary = decodeBinaryValue(content);
+  return decodeValue(binary.valueText, (object) => {
+    const tensor = tensorOf(object, binary);
+    return tensor === undefined ? undefined : valueOf(tensor, object);
   });
+}
+
+/** Undefined unless the object is a placeholder. */
+function tensorOf(object: Fields, { key, tensors }: BinaryValue): Tensor | undefined {
+  return Object.hasOwn(object, key) ? tensors[Number(object[key])] : undefined;
 }
 
 /** Converts an object of the value store to JSON, as if its task had no `binary`: an array becomes a list. */
 export function storedValueAsJson(content: Uint8Array): JsonText {
-  if (isBinaryValue(content)) return encodeValue(decodeStoredValue(content, jsonValueOf));
-  return Buffer.from(content.buffer, content.byteOffset, content.length).toString('utf8') as JsonText;
+  if (!isBinaryValue(content))
+    return Buffer.from(content.buffer, content.byteOffset, content.length).toString('utf8') as JsonText;
+  const binary = decodeBinaryValue(content);
+  const value = parsePythonJson(binary.valueText, (key, item, context) => {
+    const tensor = tensorOf(fieldsOf(item), binary);
+    return tensor === undefined ? numberAsWritten(key, item, context) : jsonValueOf(tensor, fieldsOf(item));
+  });
+  return encodeValue(value);
 }
 
 function jsonValueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {

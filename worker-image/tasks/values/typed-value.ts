@@ -1,7 +1,8 @@
 // Decodes a task's JSON arguments, including the typed values with which Celery's kombu library encodes dates, bytes,
 // decimals and UUIDs.
+import { fieldsOf } from '#core/base/json-fields.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { parsePythonJson } from '#core/base/python-json.ts';
+import { parseWithBigInts } from '#core/base/python-json.ts';
 
 /** Celery's form for values that JSON does not have: `{"__type__": …, "__value__": …}`. */
 interface TypedValue {
@@ -14,7 +15,8 @@ interface TypedValue {
  * text.
  */
 function decodeTyped({ __type__: type, __value__: value }: TypedValue): unknown {
-  const text = String(value);
+  const text = type === 'uuid' ? fieldsOf(value)['hex'] : value;
+  if (typeof text !== 'string') return value;
   switch (type) {
     case 'datetime':
       return new Date(/(Z|[+-]\d\d:?\d\d)$/.test(text) ? text : `${text}Z`);
@@ -23,7 +25,7 @@ function decodeTyped({ __type__: type, __value__: value }: TypedValue): unknown 
     case 'base64':
       return new Uint8Array(Buffer.from(text, 'base64'));
     case 'uuid':
-      return String((value as { hex: unknown }).hex).replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
+      return text.replace(/^(.{8})(.{4})(.{4})(.{4})(.{12})$/, '$1-$2-$3-$4-$5');
     default:
       return value;
   }
@@ -32,9 +34,9 @@ function decodeTyped({ __type__: type, __value__: value }: TypedValue): unknown 
 /** Returns the value that an object is a placeholder for, or undefined if it is an ordinary object. */
 type Revive = (object: Readonly<Record<string, unknown>>) => unknown;
 
-/** Decodes the text of an argument for a task, including typed values. */
+/** Decodes the text of an argument or a result, including typed values. An integer that is not safe is a BigInt. */
 export function decodeValue(text: JsonText, revive?: Revive): unknown {
-  const value = parsePythonJson(text);
+  const value = parseWithBigInts(text);
   return revive !== undefined || text.includes('"__type__"') ? withTypes(value, revive) : value;
 }
 
