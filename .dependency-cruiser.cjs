@@ -77,7 +77,7 @@ module.exports = {
     ),
     rule(
       'desired-and-conditions-are-pure',
-      { path: '^operator/(desired/|conditions/|compat/(outdated-workers|unprobed-pods))' },
+      { path: '^operator/(desired/|conditions/)' },
       { path: '^(io|operator/(control|controllers|engine|canvas-intake))/' },
       'Builders and conditions do no IO.',
     ),

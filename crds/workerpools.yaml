@@ -1499,7 +1499,7 @@ spec:
                       nullable: true
                   nullable: true
                 shareProcessNamespace:
-                  description: Whether the containers see each other's processes. The default is true, and Kubernetes then reaps orphaned processes. If false, the worker does. A TypeScript image must then be of 0.8.0 or later, and reaps them only if it has /bin/sh.
+                  description: Whether the containers see each other's processes. The default is true, and Kubernetes then reaps orphaned processes. If false, the worker does. A TypeScript image then reaps them only if it has /bin/sh.
                   type: boolean
                   nullable: true
                 automountServiceAccountToken:
@@ -3901,13 +3901,8 @@ spec:
                   type: integer
                   minimum: 0
                   format: int64
-                keyRulesVersion:
-                  description: 'Present while the pool''s workers are too old for some options of a TaskQueue''s spec.perKey and spec.unique. 0: the workers support none of them. 1: the workers lack strictOrder, includeScheduled and alternative key paths, and ignore headers when they compare calls.'
-                  type: integer
-                  minimum: 0
-                  format: int64
                 continuesCanvases:
-                  description: Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) themselves, without the operator. Older workers may not support this. Absent until a worker has run with the pool's image. While this field is false or absent, the operator sends every step of canvases that use the pool's queues.
+                  description: Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) themselves, without the operator. For a TypeScript pool with its own image, absent until a worker has run with it. Until then, the operator sends every step of canvases that use the pool's queues.
                   type: boolean
                 rolledOutGeneration:
                   description: 'The latest metadata.generation that was fully rolled out: the pool was ready and had no older pods. If it equals metadata.generation, any pods that are starting were added by scaling, not by a rollout.'
@@ -4627,7 +4622,7 @@ spec:
                       format: date-time
                       description: When the measurement began. It begins again with each release.
                     unknownBecause:
-                      description: 'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. OlderWorker: the worker is older than 0.9.0. NoReading: NVML or nvidia-smi is missing, or does not respond.'
+                      description: 'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML or nvidia-smi is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.'
                       type: string
                       enum:
                         - Mig

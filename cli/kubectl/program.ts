@@ -91,7 +91,7 @@ export function buildProgram(terminal: Pick<Terminal, 'out' | 'err'>, dispatch: 
   for (const option of clusterOptions) program.addOption(option);
   program
     .description('Inspect and control Arpeggio runs, queues and worker pools, and find out why they are waiting')
-    .option('-A, --all-namespaces', 'use all namespaces (for commands that list objects, and for leave and unschedule)')
+    .option('-A, --all-namespaces', 'use all namespaces (for commands that list objects, and for leave)')
     .option('--no-color', 'no colours (also: NO_COLOR=1)')
     .version(version(), '-v, --version')
     .configureHelp({ showGlobalOptions: true })

@@ -185,7 +185,7 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['_kombu.binding_deadlines'],
-    holds: 'When the temporary bindings of kombu and the operator expire',
+    holds: 'When the temporary bindings of kombu expire',
     owner: 'a connection',
     lifetime: '90 days after the last renewal',
     cap: 'one member for each exchange',

@@ -66,7 +66,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:older-sets'],
-    holds: 'The Celery workers of a large fleet that may not write `arp:call`',
+    holds: 'A cache of the Celery workers of 0.9.0 in a large fleet',
     owner: 'a connection',
     lifetime: 'a second',
     cap: 'one name for each worker',
@@ -76,7 +76,7 @@ export const rabbitFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:attempts', 'arp:retried', 'arp:done'],
-    holds: 'The same data as `arp:call`, for older workers that do not read it',
+    holds: 'A second record of `arp:call`, which only workers of 0.9.0 write',
     owner: 'a message',
     lifetime:
       'Entries last as long as `arp:call` keys while workers run. The keys expire 90 days after the last renewal',

@@ -258,9 +258,6 @@ export const workerPoolReadyReasons = {
     'The worker of a running pod has stopped reporting, or cannot reach a server. The pod keeps its tasks, but ' +
     'counts as no capacity. The status is True while another pod works.',
   WorkerWriteRefused: "Redis refuses a write of a worker, which keeps trying. The message quotes the server's reply.",
-  WorkersTooOld:
-    "The pool's workers do not consume from one of its queues, because their Arpeggio version is too old for " +
-    'the settings of that TaskQueue in spec.perKey or spec.unique.',
   AnnotationNotAllowed:
     'spec.podAnnotations has an annotation that is not listed in allowedPodAnnotations of the Helm chart.',
   LabelNotAllowed: 'spec.podLabels has a label that is not listed in allowedPodLabels of the Helm chart.',
@@ -323,8 +320,6 @@ export const settingsSafeReasons = {
   SettingOverruled: 'The Celery app changes a setting after the operator has set it; the message names it.',
   JsonRefused: 'accept_content does not include json, which the tasks of Workflows are serialized in.',
   ResultsNotJson: 'result_serializer is not json, so Workflows cannot read results.',
-  ResultsIgnored:
-    'Tasks store no results, because ignore_result or task_ignore_result is set and Celery is older than 5.6.3.',
   AcknowledgedEarly: 'Tasks with acks_late=False are lost when their pod dies.',
   ClientsLookElsewhere:
     "The app's clients read results from a different backend than the workers write to, such as a database " +

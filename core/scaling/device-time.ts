@@ -26,7 +26,7 @@ interface Accelerator {
 export interface DeviceReport {
   readonly slots: number;
   readonly running: number;
-  /** The total running time of all its tasks. Workers of version 0.1.0 do not report it. */
+  /** The total running time of all its tasks. Absent while the pod has no worker. */
   readonly workedMs?: number | undefined;
 }
 

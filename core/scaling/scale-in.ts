@@ -13,11 +13,6 @@ export interface ScaleInPod {
   readonly held: number;
   /** Whether it was already cordoned when `held` was counted. */
   readonly isCordoned: boolean;
-  /**
-   * Whether it obeys a cordon. Workers of version 0.1.0 continue to claim messages, so it is useless to wait until they
-   * have none.
-   */
-  readonly canBeCordoned: boolean;
   /** Whether it was ejected and has not recovered. It is removed before healthy pods. */
   readonly isFailing?: boolean;
   /** The pod deletion cost. Among the pods of one template, the one with the lowest cost is removed first. */
@@ -105,8 +100,8 @@ function compareRemovalOrder(one: ScaleInPod, other: ScaleInPod): number {
   );
 }
 
-function isRemovable({ isCordoned, held, canBeCordoned }: ScaleInPod): boolean {
-  return isCordoned && (held === 0 || !canBeCordoned);
+function isRemovable({ isCordoned, held }: ScaleInPod): boolean {
+  return isCordoned && held === 0;
 }
 
 /**

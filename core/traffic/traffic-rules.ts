@@ -1,7 +1,5 @@
 // The cluster-wide limits on a queue (pause, `maxInFlight`, rate limit, weight), the arithmetic of its rate limiter,
-// and the text in which the rules are stored in Redis. Older workers read that text too, so its format must stay
-// compatible.
-import { needsCurrentWorkers } from '../compat/key-rules-version.ts';
+// and the text in which the rules are stored in Redis. Workers of the last release read that text too.
 import { encodeKeyRules, parseKeyRules, type KeyRules } from './key-rules.ts';
 
 /** The limits apply to all workers of the cluster together. */
@@ -96,17 +94,22 @@ export function storedRulesText(rules: TrafficRules | undefined): string | undef
  * The rules as brokers store them: whether the queue is paused, `maxInFlight`, the microseconds between two tasks, and
  * the weight if it is not 1. A queue for canvases always has its weight, followed by a 1.
  *
- * A keyed queue looks paused to workers that do not support keys, because they would violate its mutual exclusion.
- * Whether it really is paused follows as the sixth number, and then `encodeKeyRules`. If workers of 0.4.0 would violate
- * the rules too, the sixth number is 1, and the real value comes last. Since that text does not end with `}`, those
- * workers also sort nothing.
+ * For a keyed queue the first number is always 1. Whether it really is paused follows as the sixth number, and then
+ * `encodeKeyRules`. With `strictOrder`, `includeScheduled` or alternative key paths, the sixth number is 1 too, and the
+ * real value comes last. Workers of 0.9.0 read this format, and Redis stores it.
  */
 export function encodeTrafficRules({ byKey, ...rules }: TrafficRules): string {
   if (byKey === undefined) return encodeQueueWideRules(rules);
   const queueWide = encodeQueueWideRules({ ...rules, isPaused: true, weight: 1, takesCanvases: false });
   const paused = rules.isPaused === true ? 1 : 0;
-  const keyed = needsCurrentWorkers(byKey) ? [1, encodeKeyRules(byKey), paused] : [paused, encodeKeyRules(byKey)];
+  const keyed = hasPauseLast(byKey) ? [1, encodeKeyRules(byKey), paused] : [paused, encodeKeyRules(byKey)];
   return [queueWide, rules.weight ?? 1, 0, ...keyed].join(' ');
+}
+
+function hasPauseLast(rules: KeyRules): boolean {
+  const fields = [rules.fallbackKeys, rules.strictOrder];
+  const uniqueFields = Object.values(rules.unique).flatMap((rule) => [rule.fallbackKeys, rule.includeScheduled]);
+  return [...fields, ...uniqueFields].some((field) => field !== undefined);
 }
 
 function encodeQueueWideRules(rules: TrafficRules): string {

@@ -152,7 +152,6 @@ export interface ObservedPool {
     | 'slots'
     | 'beat'
     | 'ahead'
-    | 'keyRulesVersion'
     | 'startup'
     | 'ejections'
     | 'gpuUse'

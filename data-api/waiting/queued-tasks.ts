@@ -6,7 +6,6 @@ import { queuedTaskSchema } from '#core/resources/queue-contents/queued-task.ts'
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { SearchStep } from '#io/brokers/waiting-search.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { resources } from '#io/kube/resource.ts';
 import { revokeDropped } from '#operator/maintenance/queues/revoke-dropped.ts';
@@ -81,12 +80,7 @@ export class QueuedTasks implements ServedResource<QueuedTask> {
     // Kubernetes also sends this request while it deletes a namespace, and then nothing is shown or dropped.
     if (!(await this.#options.gateway.mayShow(namespace))) return () => Promise.resolve();
     const scope = { resource: resources.workerPools, namespace };
-    const pools = await listObjects<WorkerPool>(this.#client, scope).catch((error: unknown) => {
-      if (isKubeError(error, 'Forbidden')) return undefined;
-      throw error;
-    });
-    // The RBAC role of an older release may not list pools. The operator knows them, and completes the remaining drops.
-    if (pools === undefined) return () => Promise.resolve();
+    const pools = await listObjects<WorkerPool>(this.#client, scope);
     const withOwnResults = queuesWithOwnResults(pools.objects);
     return (drop, { connection }, taskQueue) => revokeDropped(drop, { connection, taskQueue, withOwnResults });
   }

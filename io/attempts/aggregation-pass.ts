@@ -16,8 +16,6 @@ export interface AggregationPassContext {
   readonly swept?: readonly string[];
   /** The pods whose idle time is to be charged, by namespace. Applies only if this pass empties the list. */
   readonly idle?: ReadonlyMap<string, CostContext['idle']>;
-  /** Gaps that the caller has detected, and that the list itself does not show. */
-  readonly noticed?: readonly RecordGap[];
   readonly nowMs: number;
   /** Shortens the lifetime of attempts, their counts, and the costs of runs. */
   readonly maxAgeMs?: number | undefined;
@@ -45,7 +43,7 @@ export async function runAggregationPass(
   const postponed = hasMore || chunk.isRepeated ? { swept: [], idle: new Map() } : {};
   const { writes, ended, costs } = await aggregateNamespaces(byNamespace, { ...context, ...postponed });
   const span = spanOf(batches, nowMs);
-  const gaps = gapsOf(chunk, byNamespace, span, context.noticed);
+  const gaps = gapsOf(chunk, byNamespace, span);
   const { sinceMs, gaps: known } = chunk.progress ?? { sinceMs: span.firstMs, gaps: [] };
   const progress = { sinceMs, readUntilMs: span.lastMs, gaps: withGaps(known, gaps, nowMs), maxAgeMs };
   const isCommitted = await reader.finish(chunk, progress, writes);
@@ -88,9 +86,8 @@ function gapsOf(
   { isWhole, progress }: EventChunk,
   byNamespace: ReadonlyMap<string | undefined, readonly (AttemptEventBatch | undefined)[]>,
   { firstMs, lastMs }: Span,
-  noticed: readonly RecordGap[] = [],
 ): readonly RecordGap[] {
-  const gaps = [...noticed];
+  const gaps: RecordGap[] = [];
   if (!isWhole && progress !== undefined)
     gaps.push({ cause: 'Overflow', fromMs: progress.readUntilMs, untilMs: firstMs, namespace: '' });
   if (byNamespace.has(undefined)) gaps.push({ cause: 'Unreadable', fromMs: firstMs, untilMs: lastMs, namespace: '' });

@@ -29,10 +29,8 @@ export interface WorkerLease extends StartupReport {
    * many others run concurrently.
    */
   readonly room?: number;
-  /** Set if `room` is due to a suspect, which runs there or waits for the other tasks to end. Absent before 0.9.0. */
+  /** Set if `room` is due to a suspect, which runs there or waits for the other tasks to end. */
   readonly isolatesSuspect?: true;
-  /** Whether the worker stops taking tasks while its pod is cordoned. Workers of version 0.1.0 do not. */
-  readonly canRest?: boolean;
   /**
    * Settings of a Celery application that would lose, duplicate or hide work. Maps each reason to the affected tasks or
    * values.
@@ -46,19 +44,15 @@ export interface WorkerLease extends StartupReport {
   readonly early?: readonly string[];
   /** The reply of Redis, while it refuses a task's outcome or the worker's claims. A full Redis does not count. */
   readonly refusedWrite?: string;
-  /** What the worker has done since it started. Workers of version 0.1.0 do not report it. */
+  /** What the worker has done since it started. */
   readonly done?: WorkReport;
-  /** One of `keyRulesVersions`. Absent for workers from before 0.4.0. */
-  readonly keyRulesVersion?: number;
-  /** Whether the worker claims the ends of worker-driven steps. Workers of 0.4.0 and before do not. */
-  readonly continuesCanvases?: true;
   /** Set while the worker reaches Redis, but not RabbitMQ. */
   readonly lacksBroker?: true;
   /** Set while the worker reaches the broker's Redis, but not the separate one with the results. */
   readonly lacksResults?: true;
-  /** How far the worker's clock is ahead of cluster time. Absent if it is right, and before 0.8.0. */
+  /** How far the worker's clock is ahead of cluster time. Absent if it is right. */
   readonly clockOffsetSeconds?: number;
-  /** Absent if the worker leaves GPUs alone, and before 0.9.0. */
+  /** Absent if the worker leaves GPUs alone. */
   readonly gpu?: GpuReport;
 }
 
@@ -89,10 +83,7 @@ export interface BrokerDepths {
   readonly keyQueues?: ReadonlyMap<string, KeyQueuesDepth>;
   /** All queues that have per-key queues, including those that were not requested. */
   readonly keyedQueues?: ReadonlySet<string>;
-  /**
-   * How many messages the workers of WorkerPools have claimed so far, by queue. Workers of version 0.1.0 are not
-   * counted.
-   */
+  /** How many messages the workers of WorkerPools have claimed so far, by queue. */
   readonly takenEver?: ReadonlyMap<string, number>;
   /** Queues from which workers outside of WorkerPools were seen to consume. */
   readonly servedElsewhere?: ReadonlySet<string>;

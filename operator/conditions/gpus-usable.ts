@@ -52,7 +52,7 @@ export function withoutGpusUsable(conditions: readonly Condition[] = []): readon
 function whyUnverified({ reports, unknownBecause }: GpuFacts): string {
   if (unknownBecause === 'OtherVendor') return 'workers check only NVIDIA GPUs';
   return reports.includes(undefined)
-    ? 'a worker is older than 0.9.0, and checks no GPUs. A TypeScript image needs a rebuild FROM a newer worker image'
+    ? 'a worker has reported no check of its GPUs'
     : 'a worker could not start the driver to check it. A TypeScript worker needs nvidia-smi for that';
 }
 

@@ -6,7 +6,6 @@ import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
 import type { KeyedSpec } from '#core/resources/task-queue/key-rules-of.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
-import { warnOfIgnoredHeaders } from '../compat/outdated-workers.ts';
 
 /** Minimum number of messages without the key before `perKey.key` is reported as wrong. */
 const MIN_KEYLESS_MESSAGES = 20;
@@ -65,26 +64,16 @@ export function separatedTasks(
   });
 }
 
-/**
- * Returns warnings about headers that make `unique` merge too many or too few calls. `outdatedPool` names a pool with
- * workers of version 0.4.0.
- */
-export function findHeaderWarnings(
-  spec: KeyedSpec,
-  keyQueues: HeaderFacts | undefined,
-  outdatedPool: string | undefined,
-): readonly KeyRulesProblem[] {
-  const warnings: KeyRulesProblem[] = [...warnOfIgnoredHeaders(spec, outdatedPool)];
+/** Returns a warning if a header keeps `unique` from merging calls. */
+export function findHeaderWarnings(spec: KeyedSpec, keyQueues: HeaderFacts | undefined): readonly KeyRulesProblem[] {
   const [first, ...others] = separatedTasks(spec.unique ?? [], keyQueues);
-  if (first !== undefined) {
-    const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
-    const message =
-      `equal calls of ${first.task} are not deduplicated, because their header ${first.header} differs${more}. ` +
-      'If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, ' +
-      'use it as perKey.key instead, which clears this warning';
-    warnings.push({ reason: 'HeaderPreventsMerging', message });
-  }
-  return warnings;
+  if (first === undefined) return [];
+  const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
+  const message =
+    `equal calls of ${first.task} are not deduplicated, because their header ${first.header} differs${more}. ` +
+    'If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, ' +
+    'use it as perKey.key instead, which clears this warning';
+  return [{ reason: 'HeaderPreventsMerging', message }];
 }
 
 const withoutPool: KeyRulesProblem = {

@@ -41,10 +41,6 @@ export interface PoolReadyFacts {
   readonly problem?: PoolProblem;
   /** Why the API server refuses the Deployment's pods. */
   readonly podsRefused?: string;
-  /** The broker name of a queue whose `perKey` or `unique` rules the pool's workers are too old to support. */
-  readonly unsupportedQueue?: string;
-  /** The version of the key rules that the pool's workers support. Absent if it is the current one. */
-  readonly keyRulesVersion?: number;
   /** Describes the pods whose workers have stopped reporting. They are not in `pods`. */
   readonly unresponsive?: string;
   /** Describes the pods that have lost a required GPU. They are not in `pods`. */

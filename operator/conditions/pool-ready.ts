@@ -7,7 +7,6 @@ import type { TemplateFailure } from '#core/resources/worker-pool/template-statu
 import { crashMessageOf } from '#core/why/pools/crash-message.ts';
 import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
 import { pluralize } from '#core/why/why.ts';
-import { workersAreTooOld } from '../compat/outdated-workers.ts';
 import { adviceForMissingResources } from '../observed/diagnoses/quota-refusal.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
@@ -30,7 +29,6 @@ const checks: readonly Check[] = [
   findImageProblem, // Before the next two, whose messages are less specific.
   containerCannotBeCreated,
   containerCrashes,
-  workersAreTooOld,
 ];
 
 /** Returns the first problem that keeps a pool from matching its spec and will not resolve by itself. */

@@ -3,8 +3,6 @@
 import { defined } from '#core/base/defined.ts';
 import { canonicalJson } from '#core/base/json-text.ts';
 import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher-protocol.ts';
-import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { unprobedAnnotation } from '../compat/unprobed-pods.ts';
 import type { Deployment } from '../observed/observed-objects.ts';
 import { connectionVersionAnnotation, type DesiredDeployment } from './deployment.ts';
 import { digestOf } from './digest.ts';
@@ -17,12 +15,11 @@ const appliedForAnnotation = 'arpeggio.dev/applied-for';
 
 /**
  * An annotation on the Deployments of Celery pools: digests of the pod template without its launcher, and of the
- * launcher. After a downgrade, operators up to 0.5.0 need it to spare busy pods whose launcher is embedded.
+ * launcher. The second shows whether somebody has edited the launcher.
  */
 const podsAnnotation = 'arpeggio.dev/pods';
 
 export interface TemplateInputs {
-  readonly pool: WorkerPool;
   /** The value of `status.template.hash` for the pool's current spec. */
   readonly specHash: string;
   readonly deployment: Deployment | undefined;
@@ -50,9 +47,7 @@ export function keepTemplate(desired: DesiredDeployment, inputs: TemplateInputs)
     inputs.isWorking();
   if (!isKept) return annotated(desired, annotations, digests);
   const template = deployment.spec?.template as DesiredDeployment['spec']['template'];
-  const ofTemplate = Object.entries({ ...deployment.metadata.annotations }).filter(
-    ([name]) => name === podsAnnotation || name === unprobedAnnotation,
-  );
+  const ofTemplate = Object.entries({ ...deployment.metadata.annotations }).filter(([name]) => name === podsAnnotation);
   return annotated(
     { ...desired, spec: { ...desired.spec, template } },
     { ...annotations, ...Object.fromEntries(ofTemplate) },
@@ -78,17 +73,11 @@ function annotated(
 
 function isOnlyUpgraded(deployment: Deployment, [operator, chart]: readonly string[], inputs: TemplateInputs): boolean {
   const appliedFor = deployment.metadata.annotations?.[appliedForAnnotation];
-  if (appliedFor === undefined) return isSpecInStatus(inputs);
+  if (appliedFor === undefined) return false;
   const [lastOperator, lastChart, lastSpec, kept] = appliedFor.split('.');
   if (lastSpec !== inputs.specHash) return false;
   if (kept === undefined) return lastOperator !== operator;
   return kept === templateDigestOf(deployment) && (lastOperator !== operator || lastChart === chart);
-}
-
-/** Operators up to 0.5.0 recorded only in status which spec they had seen. The pool may have been edited since. */
-function isSpecInStatus({ pool: { metadata, status = {} }, specHash }: TemplateInputs): boolean {
-  const { template, observedGeneration = metadata.generation } = status;
-  return observedGeneration >= metadata.generation || template?.hash === specHash;
 }
 
 function templateDigestOf({ spec }: Deployment): string {
@@ -103,10 +92,7 @@ function canServe(deployment: Deployment, desired: DesiredDeployment): boolean {
   return isLauncherKnown && queueSettingsOf(deployment) === queueSettingsOf(desired);
 }
 
-/**
- * What a pod template has from TaskQueues and their Secret, as far as every release writes it in the same way. Releases
- * before 0.7.0 omit `ARPEGGIO_SYNCHRONOUS_QUEUES`, so comparing that would restart busy pods.
- */
+/** What a pod template has from TaskQueues and their Secret, as far as every release writes it in the same way. */
 function queueSettingsOf(deployment: Deployment): string {
   const { env = [] } = workerOf(deployment);
   const valueOf = (variable: string): string => env.find(({ name }) => name === variable)?.value ?? '';

@@ -1,8 +1,6 @@
 // Adds the readiness probe to the pods of TypeScript pools.
 import type { V1Probe } from '@kubernetes/client-node';
 import { readinessHeader } from '#core/execution/readiness-header.ts';
-import { keepUnprobedPods } from '../compat/unprobed-pods.ts';
-import type { Deployment } from '../observed/observed-objects.ts';
 import type { DesiredDeployment } from './deployment.ts';
 import type { Desired } from './desired.ts';
 import { healthRequest } from './runtimes/typescript.ts';
@@ -19,14 +17,7 @@ const readinessProbe: Desired<V1Probe> = {
   failureThreshold: 2 ** 31 - 1,
 };
 
-/**
- * Returns the Deployment with the probe, unless its existing pods lack it. Those stay until the pool changes or scales
- * to zero.
- */
-export function withReadinessProbe(desired: DesiredDeployment, existing: Deployment | undefined): DesiredDeployment {
-  const unprobed = keepUnprobedPods(desired, existing);
-  if (unprobed !== undefined) return unprobed;
-  const { metadata, spec } = desired;
+export function withReadinessProbe({ metadata, spec }: DesiredDeployment): DesiredDeployment {
   const containers = (spec.template.spec?.containers ?? []).map((worker) => ({ ...worker, readinessProbe }));
   return { metadata, spec: { ...spec, template: { ...spec.template, spec: { ...spec.template.spec, containers } } } };
 }

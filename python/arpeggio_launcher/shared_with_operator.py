@@ -119,7 +119,6 @@ RESULTS_PING = {
     "everyMs": 2000,
     "withinMs": 8000,
 }
-KEY_RULES_VERSION = 2
 MAX_DEATHS = 3
 KEPT_STARTS = 100
 CAUSE_WAIT_MS = 5000
@@ -508,81 +507,6 @@ allowBoundedWrites(key)
 return true
 end
 """
-_IO_COMPAT_RABBITMQ_OLDER_WORKERS_LUA = r"""local older = {}
-if worker.olderFormat == 'Attempts' then
-local attempts, retried, RETRIED_SECONDS = prefix .. 'arp:attempts', prefix .. 'arp:retried', 3600
-local function namesOf(message)
-if not message.attempt then
-local id, retries = string.match(message.call, '^(.*)%.([^.]*)#')
-message.attempt, message.ofNewer = retries .. '.' .. id, retries .. '.' .. id .. '#'
-end
-return message.attempt, message.ofNewer
-end
-older.endedKey = retried
-function older.verdictOf(message)
-local tag, ofNewer = unpack(redis.call('HMGET', attempts, namesOf(message)))
-return tag and tag ~= ofNewer and redis.call('HEXISTS', inFlight, tag) == 1 and 'Copy'
-end
-function older.isOver(message)
-local at, ofNewer = unpack(redis.call('ZMSCORE', retried, namesOf(message)))
-return at and at ~= ofNewer
-end
-function older.recordNewCall(message, isPlain)
-if not isPlain then redis.call('ZREM', retried, namesOf(message)) end
-end
-function older.recordHeld(message)
-local attempt, ofNewer = namesOf(message)
-redis.call('HSET', attempts, attempt, message.tag, ofNewer, message.tag)
-end
-function older.recordFinished(message, hasRun)
-local attempt, ofNewer = namesOf(message)
-if hasRun or redis.call('HGET', attempts, attempt) == message.tag then redis.call('HDEL', attempts, attempt, ofNewer) end
-if message.overSeconds < RETRIED_SECONDS then return end
-local second = serverTime()[1]
-redis.call('ZADD', retried, second, attempt, second, ofNewer)
-redis.call('ZREMRANGEBYSCORE', retried, 0, second - RETRIED_SECONDS)
-redis.call('EXPIRE', retried, RETRIED_SECONDS)
-end
-else
-local done = prefix .. 'arp:done'
-local function recordsToSearch()
-local books, cache, MAX_UNCACHED, CACHE_MS = prefix .. 'arp:books', prefix .. 'arp:older-sets', 200, 1000
-if redis.call('HLEN', books) <= MAX_UNCACHED then return redis.call('HKEYS', books) end
-local cached = redis.call('GET', cache)
-if cached then return cjson.decode(cached) end
-local all, names = redis.call('HGETALL', books), {}
-for at = 1, #all, 2 do
-if not string.find(all[at + 1], '"recordsCalls"', 1, true) then names[#names + 1] = all[at] end
-end
-redis.pcall('SET', cache, cjson.encode(names), 'PX', CACHE_MS)
-return names
-end
-function older.verdictOf(message)
-if not message.isAgain then return nil end
-for _, name in ipairs(recordsToSearch()) do
-local other = prefix .. 'unacked:' .. name
-local queue, isHeld = queueOfEntry(other, message.tag)
-if other ~= inFlight and isHeld and (queue or message.queue) == message.queue then return 'Held' end
-end
-end
-function older.isOver(message)
-if not message.isAgain then return false end
-local times = redis.call('ZMSCORE', done, message.call, message.tag, message.tag .. '#')
-local function has(at) return (tonumber(times[at]) or 0) > request.now end
-return (has(1) and times[1] % 1 ~= 0) or (has(2) and not has(3))
-end
-function older.recordNewCall(message) redis.call('ZREM', done, message.tag, message.call) end
-function older.recordHeld(message)
-if message.isAgain then older.recordNewCall(message) end
-end
-function older.recordFinished(message)
-if message.overSeconds == 0 then return end
-local untilTime = string.format('%d', request.now + message.overSeconds + 1)
-if string.sub(message.call, -1) == '0' then redis.call('ZREMRANGEBYSCORE', done, 0, request.now) end
-redis.call('ZADD', done, untilTime, message.tag, untilTime, message.tag .. '#', untilTime, message.call)
-end
-end
-"""
 _IO_BROKERS_RABBITMQ_IN_FLIGHT_CALLS_LUA = _IO_REDIS_RESERVE_LUA + r"""local inFlight, index = KEYS[1] or '', KEYS[2]
 local worker, request = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix = worker.prefix
@@ -607,11 +531,6 @@ local function markOf(queue)
 queueMarks[queue] = queueMarks[queue] or '@' .. string.sub(redis.sha1hex(queue), 1, 8)
 return queueMarks[queue]
 end
-local function queueOfEntry(record, tag)
-local entry = redis.call('HGET', record, tag) or redis.call('HGET', record, tag .. RELEASED)
-local queue = entry and string.match(entry, '^.*, "", (".*")%]$')
-return queue and cjson.decode(queue) or nil, entry ~= false
-end
 local function stateIn(text)
 if not text then return {} end
 local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
@@ -624,8 +543,7 @@ end
 local function readState(message)
 local sharedText, queueText = unpack(redis.call('MGET', sharedKeyOf(message), queueKeyOf(message)))
 local state = stateIn(sharedText)
-local heldIn = state.isHeld and not state.mark and queueOfEntry(state.inFlight, state.tag)
-local mark = heldIn and markOf(heldIn) or state.mark
+local mark = state.mark
 local isShared = mark == markOf(message.queue) or not (mark or queueText)
 message.key = isShared and sharedKeyOf(message) or queueKeyOf(message)
 return isShared and state or stateIn(queueText)
@@ -637,7 +555,7 @@ if not state.isHeld then return nil end
 if redis.call('HEXISTS', state.inFlight, state.tag) == 1 then return hasFlag(state, 'bookReturns') and 'Book' or 'RabbitMQ' end
 return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
-""" + _IO_COMPAT_RABBITMQ_OLDER_WORKERS_LUA + r"""local function heldTextOf(message)
+local function heldTextOf(message)
 return ((worker.bookReturns or message.isLined) and 'Held bookReturns ' or 'Held ')
 .. (worker.resultIsLast and 'resultIsLast ' or '') .. markOf(message.queue) .. '\n' .. inFlight .. '\n' .. message.tag
 end
@@ -647,7 +565,6 @@ if message.key or not redis.call('SET', sharedKeyOf(message), text, 'EX', HELD_S
 if not message.key then readState(message) end
 redis.call('SET', message.key, text, 'EX', HELD_SECONDS)
 end
-older.recordHeld(message)
 end
 """
 _IO_RESULTS_REDIS_STORED_STATUS_LUA = r"""local function storedStatus(key)
@@ -692,9 +609,7 @@ end
 return {verdict = 'Held'}
 end
 if requeueSource then return {verdict = 'Copy'} end
-local ofOlder = older.verdictOf(message)
-if ofOlder then return {verdict = ofOlder} end
-if state.over or older.isOver(message) or isEndedByResult(message, state) then
+if state.over or isEndedByResult(message, state) then
 forgetLosses(message)
 return {verdict = 'Ended'}
 end
@@ -2516,23 +2431,18 @@ local function isPlain(message, entry)
 if message.isAgain or message.sending then return false end
 local key = sharedKeyOf(message)
 local result = worker.resultIsLast and worker.results .. message.id or key
-local found = redis.call(
-'EXISTS', key, queueKeyOf(message), copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked
-)
+local found = redis.call('EXISTS', key, queueKeyOf(message), copiesKeyOf(message), result, rules, marks, cordon, revoked)
 if found ~= 1 then return found == 0 end
 if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
 return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
 end
 local function refusalOfFirst(message, state, requeueSource)
-local ofOlder = older.verdictOf(message)
-if ofOlder or (requeueSource and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+if requeueSource and not worker.runsEqualCalls then return {verdict = 'Copy'} end
 local copies = copiesOf(message)
-local mayBeOvertaken = copies > (message.knownCopies or 0)
-or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
+local mayBeOvertaken = copies > (message.knownCopies or 0) or (not message.knownCopies and hasFinalResult(message, {}))
 if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
 redis.call('SET', message.key .. ':none', '', 'XX')
 if state.over then redis.call('DEL', message.key) end
-older.recordNewCall(message)
 end
 local function refusalOfQueue(queue)
 if redis.call('EXISTS', cordon) == 1 then return {verdict = 'Shut', againMs = PAUSED_MS} end
@@ -2548,10 +2458,7 @@ redis.call('ZADD', index, now(), message.tag)
 taken[message.queue] = (taken[message.queue] or 0) + 1
 end
 local function claimFastPath(message, entry)
-local ofOlder = older.verdictOf(message)
-if ofOlder then return {verdict = ofOlder} end
 addInFlight(message, entry)
-older.recordNewCall(message, true)
 recordHeld(message)
 return mayRun
 end
@@ -2617,7 +2524,7 @@ local seconds = message.overSeconds
 message.key = sharedKeyOf(message)
 local text = write(message, seconds, 'GET')
 local wasRecorded = not message.leavesBook or leaveRecord(message)
-if text == heldTextOf(message) then return older.recordFinished(message, seconds > 0) end
+if text == heldTextOf(message) then return end
 local before = stateIn(text)
 if (text or wasRecorded) and before.mark ~= markOf(message.queue) then
 writeBack(message.key, before)
@@ -2630,7 +2537,6 @@ writeBack(message.key, before)
 elseif longer and longer > seconds then
 write(message, longer)
 end
-older.recordFinished(message, false)
 end
 for at, message in ipairs(request.messages) do
 if (ARGV[at + 2] or '') ~= '' then callOrAllow(allowBoundedWrites, 'RPUSH', prefix .. 'arp:back', ARGV[at + 2]) end
@@ -2646,7 +2552,7 @@ if redis.call('HEXISTS', inFlight, tag) == 1 then return true end
 local state = readState(message)
 local wasUnreleased = isReleased and redis.call('HEXISTS', inFlight, message.tag) == 1
 local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
-local isOthers = requeueSourceOf(state) or older.verdictOf(message)
+local isOthers = requeueSourceOf(state)
 if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end
 redis.call('HSET', inFlight, tag, entry)
 redis.call('ZADD', index, now(), tag)
@@ -3888,7 +3794,6 @@ if isFull then allowBoundedWrites(inFlight) end
 for at, message in ipairs(request.messages) do
 redis.call('HSET', inFlight, message.tag, ARGV[at + 2])
 redis.call('ZADD', index, now(), message.tag)
-older.recordNewCall(message, true)
 recordHeld(message)
 recordStarts(rules, message.queue, serverTime(), inFlight, {message.tag})
 end

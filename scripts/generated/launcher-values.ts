@@ -55,7 +55,6 @@ import { identityHeaders } from '#io/brokers/rabbitmq/in-flight/call-identity.ts
 import { deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
 import { CAUSE_FIELD_PREFIX } from '#io/brokers/redis/in-flight/death-causes.ts';
 import { LAST_REPORT_MEMBER } from '#io/brokers/redis/in-flight/unacked-sets.ts';
-import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
 import { logKeys } from '#io/logs/log-store.ts';
 import { FULL_REDIS_PATTERN, KEY_OVERHEAD_BYTES } from '#io/redis/full-redis-limits.ts';
@@ -125,7 +124,6 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     TEMPORARY_REFUSAL_PATTERN,
     REFUSAL_REPORT: refusalReport,
     RESULTS_PING: resultsPing,
-    KEY_RULES_VERSION: keyRulesVersions.current,
     MAX_DEATHS,
     KEPT_STARTS,
     CAUSE_WAIT_MS: deathCauseTimings.waitMs,

@@ -15,7 +15,7 @@ import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/ra
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisChordCounter } from '#io/results/redis/redis-chord-counter.ts';
 import { applyEffects } from '#worker/runtime/apply-effects.ts';
-import { startLauncher } from '../conformance/rabbitmq-in-flight/consumers.ts';
+import { heldCalls, startLauncher } from '../conformance/rabbitmq-in-flight/consumers.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../support/redis/fixture.ts';
 
@@ -101,7 +101,7 @@ describe('a worker on RabbitMQ', () => {
     await worker.end();
     expect(await left()).toBe(1);
     expect(await client.hlen(`${prefix}unacked`)).toBe(0);
-    await expect.poll(() => client.hlen(`${prefix}arp:attempts`)).toBe(0);
+    await expect.poll(() => heldCalls(client, prefix)).toBe(0);
   });
 
   test('loses nothing when it is killed: its task runs once more, although both RabbitMQ and Redis requeue it', async () => {
@@ -227,20 +227,22 @@ describe('a worker on RabbitMQ', () => {
   test('loses no message, and runs no message twice, if Redis fails just after the message was taken from RabbitMQ', async () => {
     const { queue, client, transport, open } = await place();
     const [worker, other] = [await open('pod-n'), await open('pod-o')];
-    const claimInVain = async (): Promise<void> => {
-      await client.set(`${prefix}arp:attempts`, 'no hash');
+    const claimInVain = async (id: string): Promise<void> => {
+      // Only the script that claims this message reads the key.
+      const key = `${prefix}arp:copies-begun:${callOf(message(queue, id).text, id).call}`;
+      await client.hset(key, 'no', 'string');
       await expect(worker.claim(1)).rejects.toMatchObject({ name: 'BrokerUnavailable' });
-      await client.del(`${prefix}arp:attempts`);
+      await client.del(key);
     };
     await transport.publish([message(queue, 'n1')]);
     await other.requeue(await other.claim(1));
-    await claimInVain();
+    await claimInVain('n1');
     const taken = await worker.claim(1);
     expect(idsOf(taken)).toEqual(['n1']);
     await worker.settle(taken.map((each) => ended(each)));
 
     await transport.publish([message(queue, 'n2')]);
-    await claimInVain();
+    await claimInVain('n2');
     await worker.transport.close();
     const again: Delivery[] = [];
     await expect.poll(async () => again.push(...(await other.claim(1)))).toBe(1);

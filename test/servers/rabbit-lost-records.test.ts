@@ -9,6 +9,7 @@ import { openRabbitConsumer, type RabbitConsumer } from '#io/brokers/rabbitmq/ra
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import type { ScriptArgument } from '#io/redis/redis-script.ts';
+import { heldCalls } from '../conformance/rabbitmq-in-flight/consumers.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../support/redis/fixture.ts';
 
@@ -106,14 +107,14 @@ test('a task runs again on the same worker if a Redis failover loses the record 
   for (const key of await client.keys('*')) replica.restore(key, 0, await client.dumpBuffer(key));
   const end = (tag: string) => worker.settle([{ publications: [], deadLetters: [], results: [], tag }]);
   await end(delivery.tag);
-  await expect.poll(() => client.hlen(`${prefix}arp:attempts`)).toBe(0);
+  await expect.poll(() => heldCalls(client, prefix)).toBe(0);
   await replica.client('KILL', 'TYPE', 'NORMAL').exec();
   const again: Delivery[] = [];
   await expect.poll(async () => again.push(...(await worker.claim(1)))).toBe(1);
   expect(again.map(({ text }) => messageId(text))).toEqual(['fail-over']);
   expect(await client.hkeys(`${prefix}unacked`)).toEqual([again[0]?.tag]);
   await end(again[0]!.tag);
-  await expect.poll(() => client.hlen(`${prefix}arp:attempts`)).toBe(0);
+  await expect.poll(() => heldCalls(client, prefix)).toBe(0);
 });
 
 /** Requests that record lost messages again reach the server only after `until`. */
@@ -143,9 +144,9 @@ test('a worker that checks Redis for lost messages just as a task ends does not 
   const lost = worker.findLost([tag]);
   await worker.settle([{ publications: [], deadLetters: [], results: [], tag }]);
   const client = redis.client();
-  await expect.poll(() => client.hlen(`${prefix}arp:attempts`)).toBe(0);
+  await expect.poll(() => heldCalls(client, prefix)).toBe(0);
   ended.resolve(undefined);
   expect(await lost).toEqual([tag]);
   expect(await client.hgetall(`${prefix}unacked`)).toEqual({});
-  expect(await client.hlen(`${prefix}arp:attempts`)).toBe(0);
+  expect(await heldCalls(client, prefix)).toBe(0);
 });

@@ -29,7 +29,6 @@ const pool = {
   pollIntervalMs: 1_000,
   taskMs: 60_000,
   edits: 0,
-  canRest: true,
 };
 
 /** A world with one task, in which nothing happens but what the test adds. */

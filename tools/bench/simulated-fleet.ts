@@ -2,7 +2,6 @@
 // and the operator reads: leases, in-flight records and confirmations of cordons.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Redis } from 'ioredis';
-import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { Reflector } from '#io/kube/reflector.ts';
@@ -107,7 +106,7 @@ function advance(worker: Worker, hasWork: boolean, nowMs: number): object {
   worker.reportedAtMs = nowMs;
   const [{ ended }, running] = [worker, hasWork ? SLOTS_PER_POD : 0];
   const workedMs = Math.round(ended * TASK_MS + running * (nowMs - (worker.busySinceMs ?? nowMs)));
-  const flags = { canRest: true, knowsKeys: true, continuesCanvases: true, keyRulesVersion: keyRulesVersions.current };
+  const flags = { canRest: true, continuesCanvases: true, keyRulesVersion: 2 };
   const lease = { pool, queues: [pool], slots: SLOTS_PER_POD, busy: 0, concerns: {}, ended, running, workedMs };
   const tags = isChanged ? Array.from({ length: running }, () => crypto.randomUUID()) : undefined;
   return { uid, name, lease: { ...lease, ...flags }, tags };

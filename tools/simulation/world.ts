@@ -279,7 +279,7 @@ export class World implements WorldContext {
     const { isCelery, queueComesLate, escalation, sent } = this.swarm;
     const addLater = (name: string, delayMs: number): void => {
       this.timeline.in(delayMs, actor, 'queues known', () =>
-        told.addQueue(name, isCelery, sent?.hasOldWorkers === false),
+        told.addQueue(name, isCelery, sent?.hasUntriedImage === false),
       );
     };
     addLater(defaultQueueName, queueComesLate ? lateQueueMs : 0);

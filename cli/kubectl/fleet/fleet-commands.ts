@@ -67,15 +67,6 @@ export const fleetCommands: readonly Subcommand[] = [
     load: async () => (await import('./leave.ts')).leave,
   },
   {
-    usage: 'unschedule [queues...]',
-    summary:
-      'prepare a downgrade: return scheduled messages and those in per-key queues to their broker queues, and ' +
-      'remove perKey and unique; default: all queues. Before an uninstall, use leave',
-    options: [],
-    names: 'queue',
-    load: async () => (await import('./unschedule.ts')).unschedule,
-  },
-  {
     usage: 'top',
     summary: 'show the busiest pools, the fullest queues and the active runs on one screen',
     options: [],

@@ -101,7 +101,7 @@ async function setLeaving(call: Invocation, queues: readonly Queue[]): Promise<v
     const stored = await readObject<Queue>(client, kinds.queue, queue.metadata);
     // The API server drops a field that the CRD lacks.
     if (stored !== undefined && stored.spec.leaving !== true)
-      throw new Unusable(`TaskQueue ${keyOf(queue)} did not keep spec.leaving; upgrade Arpeggio and its CRDs to 0.5.0`);
+      throw new Unusable(`TaskQueue ${keyOf(queue)} did not keep spec.leaving; apply the CRDs of this release`);
   }
 }
 

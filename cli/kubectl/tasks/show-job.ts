@@ -24,7 +24,7 @@ export async function findJob(
     return { job: await readObject<Job>(client, dataResources.celeryJobs, { namespace, name }) };
   } catch (error) {
     if (!isKubeError(error) || error.status === undefined) throw error;
-    // A role that was written for an earlier release does not include jobs, and the command works without them.
+    // A role may not include jobs, and the command works without them.
     return isKubeError(error, 'Forbidden') ? {} : { unknown: formatCommandError(error) };
   }
 }

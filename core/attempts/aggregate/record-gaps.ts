@@ -5,7 +5,8 @@ import { attemptRetention } from './retention-limits.ts';
 export const gapCauses = {
   Overflow: 'the task event log in Redis overflowed or was lost before an operator read it',
   RedisAway: 'a worker could not write to Redis',
-  OldWorker: 'a worker ran tasks without reporting them (images built on 0.1.0 or 0.2.0 do not report tasks)',
+  // Only in gaps that operators up to 0.9.0 stored.
+  OldWorker: 'a worker ran tasks without reporting them',
   Unreadable: 'task events from workers were unreadable, or their namespace is unknown',
 } as const;
 

@@ -25,10 +25,6 @@ const messages: Readonly<Record<Concern, (what: string) => string>> = {
     `the workers accept only ${what}, but Workflows send their tasks as JSON: add 'json' to accept_content`,
   ResultsNotJson: (what) =>
     `results are written as ${what}, which workflows cannot read: set result_serializer = 'json'`,
-  // Only the pods of Arpeggio 0.5.0 and earlier report this.
-  ResultsIgnored: (what) =>
-    `results of ${what} are not stored, so a Workflow fails at these tasks: remove ignore_result and ` +
-    'task_ignore_result, or upgrade to Celery 5.6.3',
   AcknowledgedEarly: (what) =>
     `${what} is acknowledged before it runs, and lost if its pod dies: remove acks_late=False from its ` +
     'decorator, or set spec.acks: Early if that is intended',

@@ -9,9 +9,6 @@ export const keyedQueueReasons = {
   KeyNotFound:
     'The queue can be used, but many tasks are waiting and none of them has a value at the path in ' +
     'spec.perKey.key, such as kwargs.tenant.',
-  WorkersIgnoreHeaders:
-    'The queue can be used and sets spec.unique, but a pool runs workers of an older release, which treat calls ' +
-    'as duplicates even if their headers differ.',
   HeaderPreventsMerging:
     'The queue can be used, but equal calls of a task in spec.unique are not deduplicated, because a message ' +
     'header differs each time. The message names the header.',

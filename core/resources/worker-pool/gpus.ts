@@ -73,13 +73,14 @@ export const gpuUseStatusSchema = z
     sampledSeconds: count().describe('The time that meanPercent covers, summed over all devices.'),
     untouchedSeconds: count().describe('For how long tasks have run since a sample last showed any utilization.'),
     since: timestamp().describe('When the measurement began. It begins again with each release.'),
+    // Without `OlderWorker`, the API server could refuse every write to a pool whose stored status has it.
     unknownBecause: z
       .enum(['Mig', 'Shared', 'OtherVendor', 'OlderWorker', 'NoReading'])
       .exactOptional()
       .describe(
         'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same ' +
-          'GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. OlderWorker: the worker is ' +
-          'older than 0.9.0. NoReading: NVML or nvidia-smi is missing, or does not respond.',
+          'GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML or nvidia-smi ' +
+          'is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.',
       ),
   })
   .exactOptional()

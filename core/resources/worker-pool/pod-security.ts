@@ -48,8 +48,7 @@ export const securitySettings = {
     .exactOptional()
     .describe(
       "Whether the containers see each other's processes. The default is true, and Kubernetes then reaps orphaned " +
-        'processes. If false, the worker does. A TypeScript image must then be of 0.8.0 or later, and reaps them ' +
-        'only if it has /bin/sh.',
+        'processes. If false, the worker does. A TypeScript image then reaps them only if it has /bin/sh.',
     ),
   automountServiceAccountToken: z
     .boolean()

@@ -253,23 +253,13 @@ export const workerPoolNameRule = {
 export const workerPoolStatusSchema = z
   .strictObject({
     observedGeneration: observedGeneration(),
-    keyRulesVersion: z
-      .int()
-      .min(0)
-      .exactOptional()
-      .describe(
-        "Present while the pool's workers are too old for some options of a TaskQueue's spec.perKey and " +
-          'spec.unique. 0: the workers support none of them. 1: the workers ' +
-          'lack strictOrder, includeScheduled and alternative key paths, and ignore headers when they compare calls.',
-      ),
     continuesCanvases: z
       .boolean()
       .exactOptional()
       .describe(
         "Whether the pool's workers can send the next task of a small Celery canvas (at most 32 elements) " +
-          'themselves, without the operator. Older workers may not support this. Absent until a worker has run ' +
-          "with the pool's image. While this field is false or absent, the operator sends every step of canvases " +
-          "that use the pool's queues.",
+          'themselves, without the operator. For a TypeScript pool with its own image, absent until a worker has ' +
+          "run with it. Until then, the operator sends every step of canvases that use the pool's queues.",
       ),
     rolledOutGeneration: z
       .int()

@@ -5,7 +5,7 @@ import { startsInTime, type PoolModel } from './pool-model.ts';
 /** Moving sums over about a day. */
 export interface WaitBudget {
   readonly timeMs: number;
-  /** Not used, but version 0.7.0 needs it in the checkpoint after a rollback. */
+  /** Not used, but an operator of 0.9.0 discards a checkpoint without it. */
   readonly workedMs: number;
   readonly tasks: number;
   /** Tasks that began late, although more pods could have prevented it. */

@@ -1,10 +1,7 @@
 // Part of `kubectl arpeggio why`: explains why a WorkerPool takes no tasks or cannot run its pods. It may be paused or
-// scaled to zero, its workers may be too old, or its pods may crash or be unschedulable. Each cause comes with a
-// command that helps.
+// scaled to zero, or its pods may crash or be unschedulable. Each cause comes with a command that helps.
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
-import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
-import { keyRulesVersions, requiredKeyRulesVersion } from '#core/compat/key-rules-version.ts';
 import {
   createQueueCommand,
   describeCommand,
@@ -35,25 +32,7 @@ export function poolBlockerOf(pool: ObservedPool, context: WhyContext, queue: Ob
 /** Returns every reason why a pool takes no task of a queue. */
 export function poolBlockersOf(pool: ObservedPool, context: WhyContext, queue: ObservedQueue): readonly Cause[] {
   const broken = faultCauses(pool, context).filter(({ cause }) => cause === 'PoolBroken');
-  const isAffected =
-    (pool.status?.keyRulesVersion ?? keyRulesVersions.none) < requiredKeyRulesVersion(keyRulesOf(queue.spec));
-  return [
-    ...deliberateStops(pool),
-    ...cancelledQueueCauses(pool, queue),
-    ...broken,
-    ...(isAffected ? tooOldWorkers(pool) : []),
-  ];
-}
-
-/**
- * Returns the cause if the pool's workers are too old for the key rules of a queue. Their pods run, and they still
- * serve the queues whose rules they support.
- */
-export function tooOldWorkers(pool: ObservedPool): readonly Cause[] {
-  const [{ name }, ready] = [pool.metadata, conditionOf(pool, 'Ready')];
-  if (ready?.reason !== 'WorkersTooOld') return [];
-  const sentence = `WorkerPool ${name} cannot run tasks with perKey or unique: ${ready.message}`;
-  return [{ cause: 'PoolBroken', pool: name, sentence, command: describeCommand('workerpools', pool.metadata) }];
+  return [...deliberateStops(pool), ...cancelledQueueCauses(pool, queue), ...broken];
 }
 
 /** Returns the ways in which somebody has deliberately stopped the pool. */
@@ -80,9 +59,7 @@ export function faultCause(pool: ObservedPool, context: WhyContext): Cause | und
 export function faultCauses(pool: ObservedPool, { firstHand, queues = [], pools = [] }: WhyContext): readonly Cause[] {
   const faults = firstHand === undefined ? faultsInConditions(pool) : [firstHand.faultOf(pool) ?? []].flat();
   const { name } = pool.metadata;
-  const ofPods = faults.filter(
-    (fault) => fault.reason !== 'WorkersTooOld' && !usesPreviousTemplate(fault) && !isQueueFoundNow(fault, queues),
-  );
+  const ofPods = faults.filter((fault) => !usesPreviousTemplate(fault) && !isQueueFoundNow(fault, queues));
   // The operator passes only the pools of one queue, and writes a status too rarely for such counts.
   const holders = (fault: PoolFault): string => (firstHand ? '' : describeDeviceHolders(pool, fault, pools));
   return ofPods.map((fault) => ({

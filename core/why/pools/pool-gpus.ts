@@ -91,7 +91,7 @@ const unknownUse: Readonly<Record<NonNullable<GpuUseStatus['unknownBecause']>, s
   Mig: 'NVIDIA reports no utilization for MIG devices',
   Shared: 'other pods share the GPUs by time slicing or MPS',
   OtherVendor: 'only NVIDIA GPUs are measured',
-  OlderWorker: 'workers before 0.9.0 measure nothing',
+  OlderWorker: 'the last worker reported no readings',
   NoReading: 'a pod gets no readings from the driver',
 };
 

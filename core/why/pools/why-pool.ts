@@ -13,7 +13,7 @@ import { failingTaskTroubles } from './failing-tasks.ts';
 import { otherScalerCauses } from './other-scaler-cause.ts';
 import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPodsCause } from './pool-capacity.ts';
-import { deliberateStops, faultCauses, tooOldWorkers } from './pool-blockers.ts';
+import { deliberateStops, faultCauses } from './pool-blockers.ts';
 import { describeGpuUse, gpuTroubles } from './pool-gpus.ts';
 import { longLoadTroubles, startupErrorTroubles } from './pool-startup.ts';
 import { previousTemplateTroubles } from './previous-template.ts';
@@ -80,12 +80,7 @@ function memoryDeathsOf({ metadata, spec }: ObservedPool, { queues = [] }: WhyCo
  * Returns the problems of the pool itself. It counts as too small only if that is why tasks of one of its queues wait.
  */
 export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): readonly Trouble[] {
-  const stops = [
-    ...deliberateStops(pool),
-    ...faultCauses(pool, context),
-    ...tooOldWorkers(pool),
-    ...otherScalerCauses(pool),
-  ];
+  const stops = [...deliberateStops(pool), ...faultCauses(pool, context), ...otherScalerCauses(pool)];
   const own = stops.map(({ root, ...cause }) => troubleOf(cause, root));
   const ofPods = own.length > 0 ? own : tooSmall(pool, context);
   return [

@@ -120,7 +120,6 @@ const warnings: ReadonlySet<string | undefined> = new Set<TaskQueueReason>([
   'BindingRefused',
   'KeyRulesNotKept',
   'KeyNotFound',
-  'WorkersIgnoreHeaders',
   'HeaderPreventsMerging',
 ]);
 const badThoughReady: ReadonlySet<string> = new Set<TaskQueueReason>(['KeysEvicted', 'WorkerPoolStuck']);

@@ -27,7 +27,7 @@ export function poolRow(pool: WorkerPool): PoolRow {
 function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPool {
   const { queues, paused, autoscaling, accelerator } = spec;
   const celery = spec.celery && { app: spec.celery.app };
-  const { conditions, replicas, readyReplicas, slots, ahead, keyRulesVersion, startup, ejections, unusedPods } = status;
+  const { conditions, replicas, readyReplicas, slots, ahead, startup, ejections, unusedPods } = status;
   // Include only the beat entries that failed. The others change with every run, and no list shows them.
   const failed = failedEntries(status.beat);
   const beat = failed.length === 0 ? undefined : { entryCount: failed.length, entries: [...failed] };
@@ -45,7 +45,6 @@ function observedPoolOf({ metadata, spec, status = {} }: WorkerPool): ObservedPo
       beat,
       workload: status.workload,
       ahead,
-      keyRulesVersion,
       startup,
       ejections,
       unusedPods,

@@ -7,7 +7,7 @@ import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { isEarly } from '#core/scaling/early-messages.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { attemptKey, messageEta, messageId, messagePriority } from '../message-text.ts';
+import { messageEta, messageId, messagePriority } from '../message-text.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { sampleLimits } from '../schedule.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp/amqp-transport.ts';
@@ -80,16 +80,11 @@ async function hasRun(
   { client, prefix, resultPrefix = '' }: SamplePorts,
   { text, queue }: AmqpDelivery,
 ): Promise<boolean> {
-  const [id, attempt = ''] = [messageId(text), attemptKey(text)];
+  const id = messageId(text);
   if (id === undefined) return false;
   const callKey = new BrokerKeys(prefix).call(callOf(text, id).call);
-  const found = await Promise.all([
-    client.exists(resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix + id, callKey, `${callKey}@${queue}`),
-    // The keys of older workers (`io/compat/rabbitmq/older-workers.lua`).
-    client.zscore(`${prefix}arp:retried`, attempt),
-    client.zscore(`${prefix}arp:done`, `${id}.${attempt.split('.', 1).join('')}`),
-  ]).catch(() => [true]);
-  return found.some(Boolean);
+  const resultKey = resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix + id;
+  return client.exists(resultKey, callKey, `${callKey}@${queue}`).then(Boolean, () => true);
 }
 
 function isEarlyNow({ text }: AmqpDelivery): boolean {

@@ -3,7 +3,6 @@
 import type { Redis } from 'ioredis';
 import type { StartupReport } from '#core/execution/startup-report.ts';
 import type { GpuReport } from '#core/gpus/gpu-report.ts';
-import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { renewLeaseLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -62,9 +61,9 @@ export class RedisLease {
       const args = [
         JSON.stringify({
           ...report,
+          // Only an operator of 0.9.0 reads these three.
           canRest: true,
-          knowsKeys: true,
-          keyRulesVersion: keyRulesVersions.current,
+          keyRulesVersion: 2,
           continuesCanvases: true,
         }),
         LEASE_MS,

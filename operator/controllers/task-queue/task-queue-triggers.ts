@@ -47,8 +47,7 @@ export function subscribeTaskQueueTriggers(
         enqueueByQueueName(deps, running, { ref, queues: new Set([queueName]) });
     }),
     reflectors.workerPools.subscribe(({ object, previous }) => {
-      const hasSameWorkers = object?.status?.keyRulesVersion === previous?.status?.keyRulesVersion;
-      if (hasSameWorkers && isSameGeneration(object, previous)) return;
+      if (isSameGeneration(object, previous)) return;
       for (const pool of [object, previous]) if (pool !== undefined) enqueueServed(deps, running, pool);
     }),
   ];

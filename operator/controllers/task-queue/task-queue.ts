@@ -29,7 +29,6 @@ import { isLive, isOlder, queuesOnWire, routedQueueOf, wireNameOf } from '../../
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { servingWorkers } from '../../observed/workers/serving-workers.ts';
 import { causeOfStall } from '../../observed/diagnoses/stall-cause.ts';
-import { hasFirstVersionWorker } from '../../compat/worker-capabilities.ts';
 import { isServedByPool } from '../../observed/diagnoses/unserved-queues.ts';
 import { recountIntervalMs, findFormerLocations, type FormerLocation } from './former-locations.ts';
 import {
@@ -214,14 +213,11 @@ function valueStoreWarningsOf({ metadata, spec }: TaskQueue, deps: ControllerDep
   return [{ reason: 'ValueStoreUnavailable', message }];
 }
 
-function headerWarningsOf(queue: TaskQueue, { depths, reflectors }: ControllerDeps): readonly ConnectionFailure[] {
+function headerWarningsOf(queue: TaskQueue, { depths }: ControllerDeps): readonly ConnectionFailure[] {
   const { metadata, spec } = queue;
   if (spec.unique === undefined) return [];
-  const { keyQueues, leases = [] } = depths.get({ namespace: metadata.namespace, name: spec.connection }) ?? {};
-  const outdated = poolsNaming(reflectors, metadata.namespace, [metadata.name]).find((pool) =>
-    hasFirstVersionWorker(pool, reflectors.pods.group(keyOf(pool)), leases),
-  );
-  return findHeaderWarnings(spec, keyQueues?.get(wireNameOf(queue)), outdated?.metadata.name);
+  const { keyQueues } = depths.get({ namespace: metadata.namespace, name: spec.connection }) ?? {};
+  return findHeaderWarnings(spec, keyQueues?.get(wireNameOf(queue)));
 }
 
 /** The facts that come from the latest depth reading. */

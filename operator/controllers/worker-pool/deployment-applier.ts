@@ -86,7 +86,7 @@ export class DeploymentApplier {
     if (patched.ok) return patched;
     // A policy that accepts the current count limits the size itself, which the subresource must not evade.
     if (replicas !== current && (await this.#patchReplicas(existing, current)).ok) return patched;
-    // Policies for Deployments do not cover this subresource. It comes last, because roles up to 0.7.0 lack it.
+    // Policies for Deployments do not cover this subresource.
     return this.#patchReplicas(existing, replicas, 'scale');
   }
 

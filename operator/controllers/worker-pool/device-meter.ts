@@ -83,7 +83,7 @@ export class DeviceMeter {
   }
 }
 
-/** A worker of version 0.1.0 reports only how many messages it holds. A pod without a worker runs nothing. */
+/** A pod without a worker runs nothing. */
 function reportOf(lease: WorkerLease | undefined): DeviceReport {
   if (lease === undefined) return { slots: 0, running: 0 };
   return { slots: lease.slots, running: lease.done?.running ?? lease.busy, workedMs: lease.done?.workedMs };

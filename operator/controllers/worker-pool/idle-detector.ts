@@ -5,27 +5,18 @@ import type { PoolObservation } from './pool-observation.ts';
 
 const idleAfterMs = 10_000;
 
-type IdlenessInputs = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'lastTaskAtMs' | 'unsupportedQueue'>;
+type IdlenessInputs = Pick<PoolObservation, 'currentReplicas' | 'demand' | 'lastTaskAtMs'>;
 
-/**
- * A single reading cannot tell: it shows no work between the steps of a chain, nor just after an older launcher has
- * taken a message and before it has recorded that.
- */
+/** A single reading cannot tell: it shows no work between the steps of a chain. */
 export class IdleDetector {
   /** Since when no reading has shown work. */
   #sinceMs: number | undefined;
   #idleAtMs: number | undefined;
 
-  /**
-   * Whether the pool's pods have work or just had some. True if the demand is unknown, and false if the workers are too
-   * old for one of their queues.
-   */
-  isWorking(
-    { currentReplicas, demand, lastTaskAtMs = -Infinity, unsupportedQueue }: IdlenessInputs,
-    nowMs: number,
-  ): boolean {
+  /** Whether the pool's pods have work or just had some. True if the demand is unknown. */
+  isWorking({ currentReplicas, demand, lastTaskAtMs = -Infinity }: IdlenessInputs, nowMs: number): boolean {
     this.#idleAtMs = undefined;
-    if (currentReplicas === 0 || unsupportedQueue !== undefined) return false;
+    if (currentReplicas === 0) return false;
     this.#sinceMs = demand === undefined || sumDemand(demand) > 0 ? undefined : (this.#sinceMs ?? nowMs);
     if (this.#sinceMs === undefined) return true;
     const idleAtMs = Math.max(this.#sinceMs, lastTaskAtMs) + idleAfterMs;

@@ -76,14 +76,8 @@ export class OtherScalerDetector {
 
   async #autoscalerOf({ namespace, name }: ObjectName, nowMs: number): Promise<Autoscaler | undefined> {
     this.#listedAtMs = nowMs;
-    try {
-      const { objects } = await listObjects<Autoscaler>(this.#client, { resource: resources.autoscalers, namespace });
-      return objects.find(({ spec: { scaleTargetRef: ref } }) => ref.kind === 'Deployment' && ref.name === name);
-    } catch (error) {
-      // The roles of 0.7.0 and earlier do not allow this list.
-      if (isKubeError(error, 'Forbidden')) return undefined;
-      throw error;
-    }
+    const { objects } = await listObjects<Autoscaler>(this.#client, { resource: resources.autoscalers, namespace });
+    return objects.find(({ spec: { scaleTargetRef: ref } }) => ref.kind === 'Deployment' && ref.name === name);
   }
 }
 

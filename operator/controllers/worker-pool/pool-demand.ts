@@ -5,7 +5,6 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { cancelledQueues } from '#core/celery/control/pool-command.ts';
 import type { RemoteControlStatus } from '#core/resources/worker-pool/remote-control.ts';
 import { defaultTargetWait } from '#core/resources/worker-pool/adaptive.ts';
-import { requiredKeyRulesVersion } from '#core/compat/key-rules-version.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { queueKey } from '#core/scaling/ahead/expected-work.ts';
@@ -19,7 +18,6 @@ import { tasksPerSlotWithin } from '#core/scaling/task-time.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
-import { keyedQueues } from '../../maintenance/depths/keyed-queues.ts';
 import type { PoolQueues } from '../../observed/pool-queues.ts';
 import { limitsOf, loadsOf, maxStartsOf, type QueueLimits } from './queue-loads.ts';
 
@@ -40,8 +38,6 @@ export interface DemandSources {
   readonly stuckOf: (poolKey: string) => StuckPods | undefined;
   /** The mean duration of the pool's tasks. Undefined while unknown. */
   readonly taskMsOf: (pool: WorkerPool) => number | undefined;
-  /** The version of the key rules that a pool's workers support. Default: the current one. */
-  readonly keyRulesVersionOf?: (pool: WorkerPool) => number;
   readonly remoteControlOf?: (pool: WorkerPool) => RemoteControlStatus | undefined;
   /** The fraction of a queue's messages that is due, for queues in which some wait for a later eta. */
   readonly dueFractions?: ReadonlyMap<string, number> | undefined;
@@ -83,11 +79,9 @@ export function findDemand(
   const demand = demands.get(key);
   const skipped = own.queues.queueNames.filter((queue) => skipsQueue(own, queue, sources));
   if (demand === undefined || skipped.length === 0) return demand;
-  // Keep one pod for tasks that its worker is too old to take, so that an updated image is noticed. A cancelled
-  // queue needs one only to read a command that may resume it.
+  // A cancelled queue needs a pod only to read a command that may resume it.
   const mayResume = sources.remoteControlOf?.(own.pool)?.hasUnread === true;
-  const needsPod = (queue: string): boolean =>
-    (loads.get(queue)?.waiting ?? 0) > 0 && (mayResume || isTooOldForQueue(own, queue, sources));
+  const needsPod = (queue: string): boolean => mayResume && (loads.get(queue)?.waiting ?? 0) > 0;
   const waiting = Math.max(demand.waiting, skipped.some(needsPod) ? 1 : 0);
   return {
     ...demand,
@@ -148,18 +142,7 @@ const noDemand: Demand = { waiting: 0, held: 0, inFlight: 0 };
 
 /** Whether a pool takes no tasks from one of its queues. Other pools then get that work. */
 function skipsQueue(serving: ServingPool, queue: string, sources: DemandSources): boolean {
-  const cancelled = cancelledQueues(sources.remoteControlOf?.(serving.pool)?.commands);
-  return cancelled.includes(queue) || isTooOldForQueue(serving, queue, sources);
-}
-
-/** Whether the workers of a pool are too old for the key rules of a queue. */
-export function isTooOldForQueue(
-  serving: ServingPool,
-  queue: string,
-  { reading, keyRulesVersionOf }: DemandSources,
-): boolean {
-  const rules = keyedQueues(reading).get(queue);
-  return rules !== undefined && (keyRulesVersionOf?.(serving.pool) ?? Infinity) < requiredKeyRulesVersion(rules);
+  return cancelledQueues(sources.remoteControlOf?.(serving.pool)?.commands).includes(queue);
 }
 
 /** The pools that share work with this one, in order of preference, and the demand of each. */

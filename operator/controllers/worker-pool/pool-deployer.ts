@@ -133,10 +133,9 @@ export class PoolDeployer {
       ({ mountsLauncher, isTemplateBroken }) => {
         const release = templateHashOf(pool.spec);
         const built = buildWithWorkload(buildDeployment, pool, followed.value, { ...inputs, mountsLauncher });
-        const desired = withRelease(withGpuVariable(built, pool.spec, deployment), release, deployment);
-        const probed = pool.spec.runtime === 'Celery' ? desired : withReadinessProbe(desired, deployment);
+        const desired = withRelease(withGpuVariable(built, pool.spec), release, deployment);
+        const probed = pool.spec.runtime === 'Celery' ? desired : withReadinessProbe(desired);
         const adjusted = keepTemplate(probed, {
-          pool,
           specHash: release,
           deployment,
           operatorVersion: version,
@@ -145,7 +144,7 @@ export class PoolDeployer {
             !isTemplateBroken &&
             !hasLostPermission(deployment, securityPolicyOf(pool, this.#deps.config)) &&
             rolloutIn(deployment)?.isUndone !== true &&
-            state.idleness.isWorking(idlenessInputsOf(pool, seen), this.#deps.nowMs()),
+            state.idleness.isWorking(seen, this.#deps.nowMs()),
         });
         return state.applier.apply(forRollout(adjusted), { existing: deployment, ownerUid: pool.metadata.uid });
       },
@@ -202,12 +201,6 @@ function describeRefusal(refusal: string, resized: Result<Deployment, string>): 
     return `the pool cannot be resized${advice}: ${refusal}`;
   }
   return previousTemplateMessage(refusal);
-}
-
-/** A new template does not help TypeScript workers that are too old for a queue, because they come with the image. */
-function idlenessInputsOf({ spec }: WorkerPool, seen: PoolObservation): PoolObservation {
-  const { unsupportedQueue: _, ...others } = seen;
-  return spec.runtime === 'Celery' || spec.image === undefined ? seen : others;
 }
 
 /** The mounts that pods need for their connection. While it is not open, those of the existing Deployment. */

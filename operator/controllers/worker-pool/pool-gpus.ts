@@ -88,7 +88,7 @@ function faultOf({ pod, report }: GpuPod, takesTasks: boolean): readonly GpuFaul
 
 function unknownUseOf(spec: WorkerPool['spec'], { pod, report }: GpuPod): GpuUseStatus['unknownBecause'] {
   if (!isNvidia(spec.accelerator?.resource ?? '')) return 'OtherVendor';
-  if (report === undefined) return 'OlderWorker';
+  if (report === undefined) return 'NoReading';
   if (sharesGpus(spec, pod)) return 'Shared';
   return isGpuFault(report.reason) ? 'NoReading' : report.unmeasured;
 }

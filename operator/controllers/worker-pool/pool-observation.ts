@@ -3,7 +3,6 @@
 import { isEjected, type StoredEjection } from '#core/attempts/ejection.ts';
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
-import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import type { RemoteControlStatus } from '#core/resources/worker-pool/remote-control.ts';
 import type { StartupStatus } from '#core/resources/worker-pool/startup-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -33,14 +32,12 @@ import type { Deployment, Pod } from '../../observed/observed-objects.ts';
 import { isLivePod, podFactsOf } from '../../observed/workers/pod-facts.ts';
 import { queuesOf as taskQueuesOf, routedQueueOf, wireNameOf } from '../../observed/task-queues.ts';
 import type { TaskTimes } from '../../observed/workers/task-times.ts';
-import { continuesCanvases, keyRulesVersionOf } from '../../compat/worker-capabilities.ts';
 import { workerPodsOf, type WorkerPod } from '../../observed/workers/worker-pods.ts';
 import {
   findDemand,
   findQueueCapacities,
   findQueueLimits,
   isAdaptive,
-  isTooOldForQueue,
   type DemandSources,
   type ServingPool,
 } from './pool-demand.ts';
@@ -85,10 +82,6 @@ export interface PoolObservation {
   readonly ejections?: ReadonlyMap<Pod, StoredEjection>;
   /** When one of its pods last had a task. Absent if this operator has seen none. */
   readonly lastTaskAtMs?: number;
-  /** The broker name of a queue whose `perKey` or `unique` rules the pool's workers are too old to support. */
-  readonly unsupportedQueue?: string;
-  /** The version of the key rules that its workers support. Absent if it is the current one. */
-  readonly keyRulesVersion?: number;
   readonly continuesCanvases?: boolean | undefined;
   /** Present for a pool that may start pods ahead, while its queues can be read. */
   readonly outlook?: PoolOutlook;
@@ -122,17 +115,27 @@ export function observePool(pool: WorkerPool, deployment: Deployment | undefined
   const work = queues.ok
     ? observeWork(pool, queues.value, { pods, deps })
     : observeWithoutQueues(pool, deployment, deps);
-  const keyRulesVersion = keyRulesVersionOf(pool, pods, work.leases ?? []);
   return {
     queues,
     ...(deployment === undefined ? {} : { deployment }),
     currentReplicas: deployment?.spec?.replicas ?? 0,
     ...observeStartup(pool, pods.filter(isLivePod), work.leases ?? [], deps.config.showResults),
-    ...(keyRulesVersion < keyRulesVersions.current ? { keyRulesVersion } : {}),
     continuesCanvases: continuesCanvases(pool, pods, work.leases),
     remoteControl: remoteControlOf(pool, deps),
     ...work,
   };
+}
+
+/** Whether the pool's image is known to have a worker, which continues worker-driven runs. Undefined until then. */
+function continuesCanvases(
+  { metadata, spec, status = {} }: WorkerPool,
+  pods: readonly Pod[],
+  leases: readonly WorkerLease[] = [],
+): boolean | undefined {
+  if (spec.runtime === 'Celery' || spec.image === undefined) return true;
+  const uids = new Set(pods.map((pod) => pod.metadata.uid));
+  if (leases.some(({ podUid }) => uids.has(podUid))) return true;
+  return status.observedGeneration === metadata.generation ? status.continuesCanvases : undefined;
 }
 
 /** The pool's status stands in until the operator has read Redis. */
@@ -218,7 +221,6 @@ function observeWork(
     workers: workerPodsOf(pods, reading),
     leases: reading.leases,
     lastTaskAtMs: deps.lastTasks.atMsOf(keyOf(pool)),
-    unsupportedQueue: queues.queueNames.find((queue) => isTooOldForQueue({ pool, queues }, queue, sources)),
     outlook: outlookOf({ pool, queues }, sharingPools, sources),
     queueLimits: isAdaptive(pool) ? findQueueLimits({ pool, queues }, sharingPools, sources) : undefined,
   };
@@ -233,7 +235,6 @@ function sourcesOf(reading: DepthReading, deps: Deps): DemandSources {
     poolKeyOf: (podUid) => reflectors.pods.group(podUidGroup(podUid)).map(poolKeyOf)[0],
     remoteControlOf: (other) => remoteControlOf(other, deps),
     taskMsOf: (other) => taskTimes.meanOf(other),
-    keyRulesVersionOf: (other) => keyRulesVersionOf(other, reflectors.pods.group(keyOf(other)), reading.leases),
     stuckOf: (key) => {
       const running = stuckPools.get(key)?.running;
       return running === undefined

@@ -61,7 +61,7 @@ export function buildPoolStatus(
     replicas,
     readyReplicas: readyReplicasOf(pass),
     ...defined({ slots: pass.seen.slots, deviceTime, podStart: shownPodStart(pool, pass), ahead: pass.ahead }),
-    ...defined({ keyRulesVersion: pass.seen.keyRulesVersion, continuesCanvases: pass.seen.continuesCanvases }),
+    ...defined({ continuesCanvases: pass.seen.continuesCanvases }),
     ...defined({ template: templateStatusOf(pass), startup: pass.seen.startup, ejections: pass.ejections }),
     ...pass.failures,
     ...policyStatusOf(pass),
@@ -181,8 +181,6 @@ export function readyFactsOf(pool: WorkerPool, pass: PoolReconcileResult): PoolR
       rejection: pass.rejection,
       refusedWrite: refusedWriteOf(seen),
       templateFailure: pass.template?.failure,
-      unsupportedQueue: seen.unsupportedQueue,
-      keyRulesVersion: seen.keyRulesVersion,
     }),
   };
 }

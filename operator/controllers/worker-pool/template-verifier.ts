@@ -138,8 +138,8 @@ function recordIn(status: TemplateStatus | undefined): TemplateRecord | undefine
   };
 }
 
-/** A quota that is used up, and the rules of a queue, say nothing about the template. */
-function failureOf({ podsRefused, unsupportedQueue: _, ...facts }: PoolReadyFacts): TemplateFailure | undefined {
+/** A quota that is used up says nothing about the template. */
+function failureOf({ podsRefused, ...facts }: PoolReadyFacts): TemplateFailure | undefined {
   const problem = findPoolProblem({
     ...facts,
     ...defined({ podsRefused: isQuotaFull(podsRefused) ? undefined : podsRefused }),

@@ -4,7 +4,6 @@ import { defined } from '#core/base/defined.ts';
 import { canonicalJson } from '#core/base/json-text.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { maxWorkloadEntries, type WorkloadStatus } from '#core/resources/worker-pool/workload-ref.ts';
-import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
@@ -32,7 +31,7 @@ interface Watch {
   readonly name: string;
   readonly deployments: Reflector<Deployment>;
   readonly stop: () => Promise<void>;
-  servicesListed?: { readonly labels: string; readonly atMs: number; readonly names: string[] | undefined };
+  servicesListed?: { readonly labels: string; readonly atMs: number; readonly names: string[] };
 }
 
 export function createWorkloadController(deps: ControllerDeps): ControllerSetup {
@@ -159,11 +158,7 @@ class WorkloadController implements Controller {
   }
 
   /** Undefined if the operator's role is that of a release before 0.9.0, which may not list Services. */
-  async #servicesOf(
-    watch: Watch,
-    namespace: string,
-    labels: Readonly<Record<string, string>>,
-  ): Promise<string[] | undefined> {
+  async #servicesOf(watch: Watch, namespace: string, labels: Readonly<Record<string, string>>): Promise<string[]> {
     const { client, nowMs, term } = this.#deps;
     const known = watch.servicesListed;
     const now = { labels: canonicalJson(labels), atMs: nowMs() };
@@ -172,13 +167,8 @@ class WorkloadController implements Controller {
       const wanted = Object.entries({ ...spec?.selector });
       return wanted.length > 0 && wanted.every(([label, value]) => labels[label] === value);
     };
-    const list = await listObjects<Service>(client, { resource: resources.services, namespace }, term).catch(
-      (error: unknown) => {
-        if (isKubeError(error, 'Forbidden')) return undefined;
-        throw error;
-      },
-    );
-    const names = list?.objects
+    const list = await listObjects<Service>(client, { resource: resources.services, namespace }, term);
+    const names = list.objects
       .filter(selects)
       .map(({ metadata }) => metadata.name)
       .slice(0, maxWorkloadEntries);

@@ -37,7 +37,7 @@ export class EventReader {
       const { objects } = await listObjects<ObservedEvent>(this.#client, scope);
       last.events = objects.sort((one, other) => lastTimeOf(one).localeCompare(lastTimeOf(other)));
     } catch (error) {
-      // The roles of 0.7.0 and earlier do not allow this list.
+      // Events only add detail, so an API server that fails must not fail the reconciliation.
       if (!isKubeError(error)) throw error;
     }
     return last.events;

@@ -24,12 +24,11 @@ export interface WorkerPod extends CordonablePod {
 /** Returns the live pods among these. Undefined while it is unknown what workers have claimed. */
 export function workerPodsOf(
   pods: readonly Pod[],
-  { taken, leases, cordoned, ejections }: DepthReading,
+  { taken, cordoned, ejections }: DepthReading,
 ): readonly WorkerPod[] | undefined {
   if (taken === undefined) return undefined;
   const held = new Map<string, number>();
   for (const { podUid, count } of taken) held.set(podUid, (held.get(podUid) ?? 0) + count);
-  const cannotCordon = new Set(leases.flatMap(({ podUid, canRest }) => (canRest === true ? [] : [podUid])));
   const isFailing = (uid: string): boolean => (ejections?.get(uid)?.state ?? 'Readmitted') !== 'Readmitted';
   return pods.filter(isLivePod).map((object) => {
     const { uid = '', labels = {}, annotations = {} } = object.metadata;
@@ -44,7 +43,6 @@ export function workerPodsOf(
       // The worker process has exited, so nothing works on what it had claimed. The next process requeues that.
       held: waitingReason === undefined ? (held.get(uid) ?? 0) : 0,
       isCordoned: cordonMs >= minCordonMs,
-      canBeCordoned: !cannotCordon.has(uid),
       cost: costOf(annotations),
       isFailing: isFailing(uid),
     };

@@ -5,7 +5,6 @@ import { judgeLiveness, type LivenessVerdict } from '#core/attempts/aggregate/un
 import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
 import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
 import { countedOutcomeOf } from '#core/attempts/aggregate/tally.ts';
-import type { RecordGap } from '#core/attempts/aggregate/record-gaps.ts';
 import { podNameOf, type AttemptEventBatch } from '#core/attempts/event-batch.ts';
 import type { NamespaceAggregationContext } from '#io/attempts/aggregate-namespace.ts';
 import { runAggregationPass, type AggregationPassContext } from '#io/attempts/aggregation-pass.ts';
@@ -16,7 +15,6 @@ import { CostAggregator, costScopesOf, type CostAggregatorDeps } from '../cost/c
 import type { ExpiredTasks } from '../../observed/diagnoses/expired-tasks.ts';
 import type { PoolOutcomes } from '../../observed/releases/pool-outcomes.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
-import { NonReportingWorkers } from '../../compat/non-reporting-workers.ts';
 import { QueueDiagnoser, type QueueDiagnoserDeps } from './queue-diagnoser.ts';
 import type { AttemptClusterFacts } from './attempt-cluster-facts.ts';
 
@@ -33,8 +31,6 @@ export interface AttemptAggregatorOptions extends CostAggregatorDeps {
   readonly diagnosing?: QueueDiagnoserDeps;
 }
 
-type Sweep = Required<Pick<AggregationPassContext, 'swept' | 'noticed'>>;
-
 /** Interval at which workers that have written no events are checked. */
 const sweepIntervalMs = 5_000;
 
@@ -49,7 +45,6 @@ export class AttemptAggregator {
   readonly #uids = new Map<string, { readonly uid: string; readonly mark: string }>();
   /** The namespaces in which no worker is known. They cost no Redis command. */
   readonly #withoutWorkers = new Set<string>();
-  readonly #nonReporting = new Map<string, NonReportingWorkers>();
   readonly #diagnosers = new Map<string, QueueDiagnoser>();
   /** Whether the last pass left events unread, so that attempts may seem to be running although they have ended. */
   #isBehind = false;
@@ -78,11 +73,11 @@ export class AttemptAggregator {
       // of a new record.
       const isFirst = this.#listeningSinceMs === undefined;
       if (isFirst) await this.#begin(users);
-      const sweep = await this.#sweep(users);
+      const swept = await this.#sweep(users);
       const [scopes, nowMs] = [costScopesOf(users), this.#options.nowMs()];
       const idle = this.#costs.idlePodsDueIn(scopes, nowMs);
-      const isDue = isFirst || sweep.swept.length + sweep.noticed.length + idle.size > 0;
-      if ((isDue || (await this.#passes.hasBatches())) && (await this.#aggregate(users, { ...sweep, idle, nowMs })))
+      const isDue = isFirst || swept.length + idle.size > 0;
+      if ((isDue || (await this.#passes.hasBatches())) && (await this.#aggregate(users, { swept, idle, nowMs })))
         return true;
       this.#costs.writeStatuses(scopes, nowMs, async (namespace) => (await this.#storeOf(namespace, users)).costs);
       return false;
@@ -148,26 +143,18 @@ export class AttemptAggregator {
     poolOutcomes.record(namespace, byName, profiles, this.#options.nowMs());
   }
 
-  /** Checks the workers that have written no events, and diagnoses the queues. */
-  async #sweep(users: readonly OpenConnection[]): Promise<Sweep> {
-    const [nowMs, swept, noticed] = [this.#options.nowMs(), [] as string[], [] as RecordGap[]];
-    if (Math.abs(nowMs - this.#sweptAtMs) < sweepIntervalMs) return { swept, noticed };
+  /** Checks the workers that have written no events, and diagnoses the queues. Returns the namespaces with a verdict. */
+  async #sweep(users: readonly OpenConnection[]): Promise<readonly string[]> {
+    const nowMs = this.#options.nowMs();
+    const swept: string[] = [];
+    if (Math.abs(nowMs - this.#sweptAtMs) < sweepIntervalMs) return swept;
     this.#sweptAtMs = nowMs;
     for (const namespace of new Set(users.map(({ ref }) => ref.namespace))) {
       const workers = await this.#workersOf(namespace, users);
       if (workers.some((worker) => this.#judge(namespace, users, worker) !== undefined)) swept.push(namespace);
       await this.#diagnose(namespace, users, workers);
-      const reporting = new Set(workers.map(({ podUid }) => podUid));
-      const notReporting = this.#options.observed
-        .leasesOf(namespace, users)
-        .filter(({ podUid }) => !reporting.has(podUid));
-      const detector = this.#nonReporting.get(namespace) ?? new NonReportingWorkers();
-      this.#nonReporting.set(namespace, detector);
-      const sinceMs = detector.check(notReporting, nowMs);
-      if (sinceMs !== undefined)
-        noticed.push({ cause: 'OldWorker', fromMs: sinceMs - sweepIntervalMs, untilMs: nowMs, namespace });
     }
-    return { swept, noticed };
+    return swept;
   }
 
   async #diagnose(

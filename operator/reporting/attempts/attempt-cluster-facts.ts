@@ -87,14 +87,6 @@ export class AttemptClusterFacts {
     return taken.some((each) => each.podUid === podUid && each.count > 0 && each.isOver !== true);
   }
 
-  /** Returns the leases of the pods of a namespace. */
-  leasesOf(namespace: string, users: readonly OpenConnection[]): readonly WorkerLease[] {
-    const own = users.filter(({ ref }) => ref.namespace === namespace);
-    const isOwn = ({ podUid }: WorkerLease): boolean =>
-      this.#reflectors.pods.group(podUidGroup(podUid))[0]?.metadata.namespace === namespace;
-    return own.flatMap(({ ref }) => this.#depths.get(ref)?.leases.filter(isOwn) ?? []);
-  }
-
   /** Returns a string that changes when a namespace is recreated: the UID of one of its TaskQueues. */
   namespaceMarkerOf(namespace: string, users: readonly OpenConnection[]): string {
     const own = users.filter(({ ref }) => ref.namespace === namespace);

@@ -166,7 +166,6 @@ export class PodTimes {
   }
 }
 
-/** A worker of version 0.1.0 does not report what it has done. */
 function mayHaveWorked({ done }: WorkerLease): boolean {
   return done === undefined || done.ended + done.running > 0;
 }

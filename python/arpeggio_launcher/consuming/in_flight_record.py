@@ -137,7 +137,7 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
         'celery': celery.__version__,
         'kombu': kombu.__version__,
         'broker': 'RabbitMQ' if servers.is_rabbitmq else 'Redis',
-        # On RabbitMQ, other workers need not search this record for copies (`older-workers.lua`).
+        # On RabbitMQ, workers of 0.9.0 then do not search this record for copies.
         'recordsCalls': True,
     }
     logged = None

@@ -94,10 +94,10 @@ class Lease:
             'slots': self.pod.slots,
             'busy': len(early),
             'queues': self.pod.queues,
+            # Only an operator of 0.9.0 reads these three.
             'canRest': True,
-            'knowsKeys': True,
             'continuesCanvases': True,
-            'keyRulesVersion': shared.KEY_RULES_VERSION,
+            'keyRulesVersion': 2,
             'isResting': is_cordon_complete,
             'early': early,
             **refused_writes.report(),

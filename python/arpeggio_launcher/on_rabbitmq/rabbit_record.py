@@ -123,7 +123,7 @@ class RabbitRecord:
         self._park = in_flight.client.register_script(shared.PARK_FROM_RABBIT_LUA)
         self._keyed_tag_prefix = shared.TAG_START + in_flight.incarnation + ':'
         worker = {'prefix': in_flight.prefix, 'pod': pod_uid, 'results': start_of_results}
-        self._worker = json.dumps({**worker, 'runsEqualCalls': True, 'olderFormat': 'Done'})
+        self._worker = json.dumps({**worker, 'runsEqualCalls': True})
         # What this worker really has, by tag.
         self._held: dict[str, Held] = {}
         # The next batch. It is written before any other request, which may be about the same tag.

@@ -196,27 +196,8 @@ describe("asking workers on Redis through Celery's `inspect` commands which task
       await new RedisBroker({ client: own, prefix: '', settleMs: 0 }).queryWorkers(new Set(['a']));
       expect(await own.smembers('_kombu.binding.reply.celery.pidbox')).toEqual([]);
       expect(await own.keys('*reply.celery.pidbox')).toEqual([]);
-      expect(Number(await own.zscore('_kombu.binding_deadlines', 'reply.celery.pidbox'))).toBeGreaterThan(Date.now());
     });
   });
-
-  test.each([
-    { separator: '\x06\x16', bindings: 1 },
-    { separator: ':', bindings: 0 },
-  ])(
-    "adds a kombu binding for its reply queue only if all workers use kombu's default `sep` (bindings added: $bindings)",
-    async (row) => {
-      const [own, prefix] = [client(), `bound${row.bindings}:`];
-      await own.sadd(`${prefix}_kombu.binding.celery.pidbox`, ['', '', 'celery@a.celery.pidbox'].join(row.separator));
-      const worker = await onRedis(prefix).consume('pod-z');
-      await worker.serveRemoteControl('pool@z', async () => [
-        { id: String(await own.scard(`${prefix}_kombu.binding.reply.celery.pidbox`)) },
-      ]);
-      const { holders } = await new RedisBroker({ client: own, prefix }).queryWorkers(new Set([String(row.bindings)]));
-      worker.close();
-      expect(holders.size).toBe(1);
-    },
-  );
 
   test('gives an inconclusive answer just after connecting to Redis, when workers may still be reconnecting', async () => {
     await withWorker(async (own) => {
@@ -247,7 +228,7 @@ describe("asking workers on Redis through Celery's `inspect` commands which task
       const census = await new RedisBroker({ client: client('mute:secret'), prefix: '', settleMs: 0 }).queryWorkers(
         new Set(['a']),
       );
-      expect(whyNot(census)).toContain('&/0.celery.pidbox ~_kombu.binding.reply');
+      expect(whyNot(census)).toContain('&/0.celery.pidbox ~arpeggio-*.reply');
     });
   });
 });

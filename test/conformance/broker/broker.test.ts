@@ -133,8 +133,7 @@ describe("taking messages from Redis and tracking them in kombu's `unacked` keys
     expect(await own.pexpiretime(`arp:w:${consumer.incarnation}`)).toBeGreaterThan(beforeMs + 9_000);
     await lease.renew({ ...text, room: 1 }, []);
     const { leases } = await readBrokerDepths(own, '', { queues: [], podUids: ['books-books4'] });
-    const abilities = { canRest: true, keyRulesVersion: 2, continuesCanvases: true };
-    expect(leases).toEqual([{ podUid: 'books-books4', slots: 2, busy: 2, room: 1, ...abilities }]);
+    expect(leases).toEqual([{ podUid: 'books-books4', slots: 2, busy: 2, room: 1 }]);
   });
 
   test("a worker's heartbeat restores the count of its pod's worker starts if Redis has lost that count", async () => {

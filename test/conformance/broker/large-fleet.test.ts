@@ -4,7 +4,6 @@ import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { reportHealth } from '#io/brokers/ejection/pod-health.ts';
-import { takeFromRabbitLua } from '#io/brokers/lua-scripts.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { openRedisConsumer } from '#io/brokers/redis/redis-consumer.ts';
 import { renewKeys } from '#io/redis/renew-keys.ts';
@@ -135,24 +134,6 @@ describe('with very many workers or messages, a single Redis call', () => {
     expect(most.commands).toBeLessThan(30);
     expect(await broker.retire(podUids[0] ?? '', 'Stopped')).toBe(40);
     expect(most.bytes).toBeLessThan(1_500_000);
-  });
-
-  test('does bounded work to find out whether any worker already holds a message that RabbitMQ has redelivered', async () => {
-    await seedBusyFleet(admin, { runtime: 'Celery', pods: 2_000, slots: 1, bodyBytes: 10 });
-    await admin.multi().hset('arp:books', 'older', '{}').hset('unacked:older', 'held.0', '[]').exec();
-    const { client, most } = await observedBroker();
-    const worker = JSON.stringify({ prefix: '', pod: 'a', results: '', olderFormat: 'Done' });
-    const messages = ['held', 'new'].map((id) => ({
-      id,
-      tag: `${id}.0`,
-      call: `${id}.0#0`,
-      queue: 'q',
-      isAgain: true,
-    }));
-    const request = JSON.stringify({ now: 1, messages });
-    const reply = await client.eval(takeFromRabbitLua, 2, 'unacked:a', 'unacked_index:a', worker, request, '[]', '[]');
-    expect(JSON.parse(String(reply))).toEqual([{ verdict: 'Held' }, { verdict: 'Run' }]);
-    expect(most.commands).toBeLessThan(100);
   });
 });
 

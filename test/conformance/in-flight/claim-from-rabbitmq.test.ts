@@ -136,7 +136,7 @@ describe.each(runtimes.flatMap((a) => runtimes.map((b) => [a, b] as const)))(
     test("a requeued message is dropped if its redelivered copy has finished, even after Redis's record of that copy is gone", async () => {
       await first.take(one, 'Again');
       await first.finish(one, 10);
-      await client.del('arp:done', ...(await client.keys('arp:call:*')));
+      await client.del(...(await client.keys('arp:call:*')));
       expect(await second.take(one, 'AgainOvertaken')).toBe('Ended');
     });
 

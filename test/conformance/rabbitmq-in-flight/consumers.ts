@@ -102,3 +102,10 @@ export async function startLauncher() {
     },
   };
 }
+
+/** Counts the calls whose key in Redis says that a worker holds their message. */
+export async function heldCalls(client: Redis, prefix: string): Promise<number> {
+  const keys = await client.keys(`${prefix}arp:call:*`);
+  const states = await Promise.all(keys.map((key) => client.get(key)));
+  return states.filter((state) => state?.startsWith('Held')).length;
+}

@@ -39,7 +39,7 @@ test('on RabbitMQ, after `self.replace()`, a redelivered replacement task runs, 
     { connection: withBroker(redis.connection(), rabbit.url), settings: { doneSeconds: 600 } },
     `delegate.apply_async([${again}], task_id='one')`,
     'import time',
-    "while not notes.keys('*arp:done'): time.sleep(0.02)",
+    "while not any(notes.get(key).startswith(b'Over') for key in notes.keys('*arp:call:*')): time.sleep(0.02)",
     `delegate.apply_async([${again}], task_id='one', headers=${again})`,
     "note.delay('last')",
   );
@@ -52,7 +52,7 @@ test('on RabbitMQ, a message that is published again because its publisher confi
     { connection: withBroker(redis.connection(), rabbit.url), settings: { doneSeconds: 600 } },
     "note.apply_async(['one'], task_id='one')",
     'import time',
-    "while not notes.keys('*arp:done'): time.sleep(0.02)",
+    "while not any(notes.get(key).startswith(b'Over') for key in notes.keys('*arp:call:*')): time.sleep(0.02)",
     `note.apply_async(['one'], task_id='one', headers={'redelivered': True, '${deliveriesHeader}': [0, 0]})`,
     "note.delay('last')",
   );

@@ -229,10 +229,8 @@ describe('in a queue with per-key limits (`perKey`) and deduplication (`unique`)
     await kubectl('delete', 'queuedtasks', '--field-selector', 'taskId=index-0');
     expect(await stateOf('index-0')).toBe('REVOKED');
     expect((await listed('-l', 'task=index')).map(({ parked }) => parked?.reason)).toEqual(['Debounce', 'Merged']);
-    const { code, stdout } = await plugin('unschedule', 'tenants');
-    expect([code, await lab.brokerKeys.llen('tenants')]).toEqual([0, 603]);
-    const [, patch = ''] = / -p '(.*)'/.exec(stdout) ?? [];
-    expect(JSON.parse(patch)).toEqual({ spec: rules });
+    await kubectl('patch', 'tq', 'tenants', '--type=merge', '-p', '{"spec":{"perKey":null,"unique":null}}');
+    await expect.poll(() => lab.brokerKeys.llen('tenants'), { timeout: 60_000 }).toBe(603);
     await kubectl('delete', 'backlog', 'tenants');
   });
 });

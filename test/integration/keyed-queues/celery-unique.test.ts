@@ -165,7 +165,6 @@ describe.each(kinds)('per-key limits and deduplication of equal task calls, with
       'failure-merged',
     );
     expect(JSON.parse((await brokerKeysOf(connection()).get(keys.lease('pod-a.1'))) ?? '')).toMatchObject({
-      knowsKeys: true,
       keyRulesVersion: 2,
     });
   });

@@ -13,7 +13,6 @@ import { startLaunched, type LaunchOptions } from '../../support/launched-celery
 import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { operatorNamespace } from '../../support/kubernetes/chart.ts';
 import { startTestOperator } from '../../support/operator.ts';
-import { buildPlugin, pluginOf } from '../../support/kubernetes/kubectl-plugin.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerKeysOf, brokerOf, resultKeysOf } from '../../support/redis/clients.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
@@ -109,11 +108,10 @@ describe('with an operator, tasks that wait for their eta', () => {
   let cluster: BorrowedCluster;
   let operator: RunningOperator;
   let dataApi: RunningDataApi;
-  let pluginFolder: string;
   beforeAll(async () => {
     cluster = await borrowCluster();
     dataApi = await startTestDataApi(cluster, '127.7.1.47');
-    [operator, pluginFolder] = await Promise.all([startTestOperator(cluster.chart), buildPlugin()]);
+    operator = await startTestOperator(cluster.chart);
   });
   afterAll(async () => {
     await Promise.all([operator.stop(), dataApi.stop()]);
@@ -152,11 +150,7 @@ describe('with an operator, tasks that wait for their eta', () => {
       await brokerKeysOf(connection).zadd(due.replace(/due:.*/, 'queues'), Date.now(), name);
       await expect.poll(numbers, within).toEqual([2, 1]);
 
-      const returned = await pluginOf(cluster, pluginFolder)('unschedule', '-n', name);
-      expect(returned).toMatchObject({
-        code: 0,
-        stdout: expect.stringContaining("has no messages left in Arpeggio's eta schedule") as string,
-      });
+      await change({ etaWaitsIn: 'Worker' });
       await expect.poll(numbers, within).toEqual([3, 0]);
 
       await change({ etaWaitsIn: null });

@@ -89,9 +89,9 @@ describe('reading queue depths from Redis', () => {
 
   test('reports which pods were told to take no more tasks, and which workers support that instruction', async () => {
     await new RedisBroker({ client: redis, prefix: 'p:' }).cordon(['u1'], 60_000);
-    await redis.mset('p:arp:i:u1', '1', 'p:arp:w:u1.1', '{"slots":4,"busy":1,"canRest":true}');
+    await redis.mset('p:arp:i:u1', '1', 'p:arp:w:u1.1', '{"slots":4,"busy":1}');
     const { leases, cordoned } = await readBrokerDepths(redis, 'p:', { queues: [], podUids: ['u1', 'u2'] });
-    expect(leases).toEqual([{ podUid: 'u1', slots: 4, busy: 1, canRest: true }]);
+    expect(leases).toEqual([{ podUid: 'u1', slots: 4, busy: 1 }]);
     expect([...cordoned.keys()]).toEqual(['u1']);
     expect(cordoned.get('u1')).toBeGreaterThan(30_000);
   });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { kubectlFor } from '../../../tools/demo/kubectl.ts';
@@ -208,28 +208,4 @@ test('the API server refuses a pool whose `workloadRef` names a Deployment that 
   };
   await expect.poll(() => create('mine')).toContain('created');
   expect(await create('theirs')).toContain('needs the right to update Deployment theirs');
-});
-
-test('a pool still copies the pod template of the Deployment in its `workloadRef` if the operator has no permission to list Services', async () => {
-  const path = '/apis/rbac.authorization.k8s.io/v1/clusterroles/arpeggio-operator';
-  const { rules } = (await cluster.api.expect('GET', path)) as { rules: { resources: string[] }[] };
-  onTestFinished(async () => {
-    await patch(path, { rules });
-  });
-  await patch(path, { rules: rules.filter(({ resources }) => !resources.includes('services')) });
-  const canList = ['auth', 'can-i', 'list', 'services', '--kubeconfig', cluster.chart.kubeconfigPath];
-  await expect
-    .poll(() =>
-      kubectlFor(cluster)
-        .run(canList)
-        .catch(() => 'no'),
-    )
-    .toBe('no');
-  await createDeployment('older');
-  await createPool('older');
-  await expect.poll(imageOf('older-pool')).toBe('shop:1');
-  await release('older', { image: 'shop:2' });
-  await expect.poll(imageOf('older-pool')).toBe('shop:2');
-  await until('older', 'Followed');
-  expect((await statusOf('older'))?.workload).not.toHaveProperty('services');
 });

@@ -9,7 +9,6 @@ import { describe, test } from 'vitest';
 import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
@@ -110,9 +109,6 @@ describe.concurrent.each([
           slots: 3,
           busy: running,
           done: { running, ended, workedMs: expect.any(Number) as number },
-          canRest: true,
-          continuesCanvases: true,
-          keyRulesVersion: keyRulesVersions.current,
           isCordoned: false,
           ...more,
         });

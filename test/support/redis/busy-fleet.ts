@@ -36,7 +36,7 @@ export function addBusyPod(pipeline: ChainableCommander, podUid: string, fleet: 
   pipeline.hset(`unacked${suffix}`, ...tags.flatMap((tag) => [tag, entryOf(tag)]));
   pipeline.zadd(`unacked_index${suffix}`, ...tags.flatMap((tag) => [Math.floor(Date.now() / 1_000), tag]));
   const work = { slots, busy: slots, running: slots, ended: 1_000, workedMs: 30_000_000 };
-  const flags = { canRest: true, knowsKeys: true, continuesCanvases: true, keyRulesVersion: 3, concerns: {} };
+  const flags = { canRest: true, continuesCanvases: true, keyRulesVersion: 3, concerns: {} };
   const lease = JSON.stringify({ pool: 'fleet', queues: [fleetQueue], ...work, ...flags });
   pipeline.mset(`arp:i:${podUid}`, 1, `arp:w:${podUid}.1`, lease);
   pipeline.zadd(`arp:health:pool:${fleetPool}`, Date.now(), podUid);

@@ -39,7 +39,7 @@ function observe({ accelerator, gpu, device, nodeSelector, waiting = 0, release,
     },
   } as unknown as Pod;
   const pods = gpu === null ? [] : [pod];
-  const leases = pods.map(() => ({ podUid: 'a', slots: 4, busy: 0, canRest: true, gpu: parseGpuReport(gpu) }));
+  const leases = pods.map(() => ({ podUid: 'a', slots: 4, busy: 0, gpu: parseGpuReport(gpu) }));
   const workers = workerPodsOf(pods, { taken: [], leases } as never);
   const seen = { pods: pods.map(podFactsOf), leases, workers, demand: { waiting, held: 0, inFlight: 0 } };
   const pool = { spec, status: { template: { hash: templateHashOf(spec) }, ...status } } as WorkerPool;
@@ -52,8 +52,8 @@ const earlierFault = (reason: string) => ({ gpuFaults: [{ pod: 'old', node: 'n',
 test.each([
   ['a worker that has passed its check', { gpu: verified }, 'Verified', undefined],
   ['only a worker of the previous release', { gpu: verified, release: 'earlier' }, 'Unverified', undefined],
-  ['a worker of 0.8.0', {}, 'Unverified', 'OlderWorker'],
-  ['an invalid report', { gpu: { reason: 7 } }, 'Unverified', 'OlderWorker'],
+  ['a worker without a report', {}, 'Unverified', 'NoReading'],
+  ['an invalid report', { gpu: { reason: 7 } }, 'Unverified', 'NoReading'],
   ['a GPU of AMD', { accelerator: { resource: 'amd.com/gpu' } }, 'Unverified', 'OtherVendor'],
   [
     'an unhealthy GPU of AMD',
@@ -130,41 +130,16 @@ describe('a worker pod whose GPU is reported as unhealthy only by the device plu
   });
 });
 
-const running = (worker: object, replicas = 1, release?: string) => ({
-  metadata: { annotations: { 'arpeggio.dev/first-release': release } },
-  spec: { replicas, template: { spec: { containers: [worker] } } },
-});
-const typeScriptPool = { runtime: 'TypeScript', accelerator: nvidia } as WorkerPoolSpec;
-const oldWorker = { image: 'a:1', resources: { limits: { 'nvidia.com/gpu': '1' } } };
-
 test.each([
-  ['a new pool', {}, undefined, true],
-  ['a pool without an accelerator', { accelerator: undefined }, undefined, false],
-  ['a pool of another vendor', { accelerator: { resource: 'amd.com/gpu' } }, undefined, false],
-  ['a pool whose check is off', { accelerator: { ...nvidia, check: 'Skip' } }, undefined, false],
-  ['running TypeScript pods of an older operator', {}, running(oldWorker), false],
-  ['such older pods with a new image', {}, running({ ...oldWorker, image: 'a:0' }), true],
-  ['such older pods whose release is known', {}, running(oldWorker, 1, templateHashOf(typeScriptPool)), false],
-  [
-    'such older pods with a new release, such as one that removes check: Skip',
-    {},
-    running(oldWorker, 1, 'earlier'),
-    true,
-  ],
-  ['such an older pool at zero', {}, running(oldWorker, 0), true],
-  [
-    'such older pods with a check in the spec',
-    { accelerator: { ...nvidia, check: 'Report' } },
-    running(oldWorker),
-    true,
-  ],
-  ['pods that had no GPU so far', {}, running({ image: 'a:1' }), true],
-  ['pods that have the variable', {}, running({ ...oldWorker, env: [{ name: 'ARPEGGIO_GPUS' }] }), true],
+  ['a pool with NVIDIA GPUs', nvidia, true],
+  ['a pool without an accelerator', undefined, false],
+  ['a pool of another vendor', { resource: 'amd.com/gpu' }, false],
+  ['a pool whose check is off', { ...nvidia, check: 'Skip' }, false],
 ])(
-  "the operator enables the workers' GPU health check in NVIDIA pools, unless it is turned off or would restart running pods: %s",
-  (_, spec, existing, isAsked) => {
-    const pool = { ...typeScriptPool, ...spec } as WorkerPoolSpec;
-    const desired = withGpuVariable(running({ image: 'a:1' }) as never, pool, existing as never);
+  "the operator enables the workers' GPU health check in NVIDIA pools, unless it is turned off: %s",
+  (_, accelerator, isAsked) => {
+    const deployment = { spec: { template: { spec: { containers: [{ image: 'a:1' }] } } } };
+    const desired = withGpuVariable(deployment as never, { accelerator } as WorkerPoolSpec);
     expect(JSON.stringify(desired).includes('ARPEGGIO_GPUS')).toBe(isAsked);
   },
 );

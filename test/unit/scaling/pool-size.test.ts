@@ -53,7 +53,7 @@ test.for([
   },
 );
 
-const pod = { uid: 'a', template: 't', isReady: true, held: 0, cost: 0, canBeCordoned: true };
+const pod = { uid: 'a', template: 't', isReady: true, held: 0, cost: 0 };
 const cordoned = { ...pod, isCordoned: true, cordonMs: 25_000 };
 
 test.for<[string, number, Partial<SizeFacts>, object]>([

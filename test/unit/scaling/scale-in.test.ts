@@ -1,13 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { planScaleIn, type ScaleInPod, type ScaleInPlan, type ScaleInTarget } from '#core/scaling/scale-in.ts';
 
-const idle = { template: 'new', isReady: true, held: 0, isCordoned: false, canBeCordoned: true, cost: 0 };
+const idle = { template: 'new', isReady: true, held: 0, isCordoned: false, cost: 0 };
 const busy = { ...idle, held: 1 };
 const resting = { ...idle, isCordoned: true };
 const finishing = { ...busy, isCordoned: true };
 const starting = { ...idle, isReady: false };
-/** Of version 0.1.0. */
-const deaf = { ...busy, isCordoned: true, canBeCordoned: false };
 
 type Pods = Readonly<Record<string, Omit<ScaleInPod, 'uid'>>>;
 
@@ -86,12 +84,6 @@ describe('when a worker pool scales in, its surplus pods', () => {
       pods: { a: busy },
       target: { replicas: 5, wanted: 1 },
       want: { cordoned: [], replicas: 1, costs: {} },
-    },
-    {
-      why: 'are waited for in vain if their workers do not support cordoning',
-      pods: { a: busy, b: deaf },
-      target: { replicas: 2, wanted: 1 },
-      want: { replicas: 1, costs: { b: -1 } },
     },
   ])('stop taking tasks (are cordoned) and are removed only when idle: they $why', expectPlan);
 

@@ -51,7 +51,7 @@ test('a new leader does not emit a second Event for a pod that was already taken
 });
 
 test('scale-in removes a pod that was taken out of service for failing tasks before a healthy pod', () => {
-  const idle = { template: '', isReady: true, held: 0, isCordoned: false, canBeCordoned: true, cost: 0 };
+  const idle = { template: '', isReady: true, held: 0, isCordoned: false, cost: 0 };
   const pods = [
     { ...idle, uid: 'a' },
     { ...idle, uid: 'b', isFailing: true },

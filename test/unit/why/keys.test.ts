@@ -11,7 +11,7 @@ import { whyPool } from '#core/why/pools/why-pool.ts';
 import { whyQueue } from '#core/why/queues/why-queue.ts';
 import { whyAttempt } from '#core/why/queues/why-unqueued-task.ts';
 import { whyWaitingTask } from '#core/why/queues/why-waiting-task.ts';
-import { condition, pool, queue, workflow } from '../../support/fixtures/why-objects.ts';
+import { pool, queue, workflow } from '../../support/fixtures/why-objects.ts';
 import { listOf, performed } from '../cli/kubectl/fake-call.ts';
 
 const mutex = { perKey: { key: 'kwargs.tenant', maxInFlight: 1 } };
@@ -49,28 +49,6 @@ describe('the cause that `kubectl arpeggio why` gives for waiting tasks in a que
     ['the queue is paused', waits(0, { ...mutex, paused: true }), roomy, 'QueuePaused'],
   ])('is the per-key limit only if that limit is what holds the tasks back (case: %s)', (_, seen, serving, cause) => {
     expect(whyQueue(seen, { queues: [seen], pools: [serving] }).cause).toBe(cause);
-  });
-
-  test('is that version 0.4.0 workers are too old only if the queue uses a newer option, such as `strictOrder`', () => {
-    const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
-    const pools = [pool('big', { ...pods(0, 2), conditions, keyRulesVersion: 1 })];
-    const [plain, strict] = [waits(0), waits(0, { perKey: { ...mutex.perKey, strictOrder: true } })];
-    expect(whyQueue(plain, { queues: [plain], pools }).cause).toBe('KeyLimit');
-    expect(whyQueue(strict, { queues: [strict], pools }).cause).toBe('PoolBroken');
-  });
-
-  test('can be a pool whose workers are too old for `perKey`, although that pool is not blamed for queues without `perKey`', () => {
-    const conditions = [condition('Ready', 'False', 'WorkersTooOld', 'they are old')];
-    const old = pool('big', { ...pods(0, 2), conditions });
-    const around = { queues: [waits(0)], pools: [old] };
-    const sentence = 'WorkerPool big cannot run tasks with perKey or unique: they are old';
-    expect(whyQueue(waits(0), around).sentence).toBe(`50 tasks wait: ${sentence}`);
-    expect(findTroubles(around)).toMatchObject([{ name: 'big', why: { sentence }, sufferers: [{ name: 'gpu' }] }]);
-    const plain = queue('gpu', { waiting: 5, rateOut: '6/m' });
-    expect(whyQueue(plain, { queues: [plain], pools: [old] })).toEqual({
-      cause: 'Backlog',
-      sentence: expect.not.stringContaining('old') as string,
-    });
   });
 
   test('can be the limit of one key, which is not reported as a problem of the pool', () => {

@@ -250,10 +250,10 @@ export class SimulatedWorker {
   }
 
   #claimAtBroker(): readonly Delivery[] {
-    const { podUid, prefetch, canRest = true } = this.settings;
+    const { podUid, prefetch } = this.settings;
     const { broker: redis, chance, onPoll: looks } = this.#context;
     this.#requeueUnknown();
-    if (canRest && redis.data.broker.cordonMsOf(podUid) > 0) return [];
+    if (redis.data.broker.cordonMsOf(podUid) > 0) return [];
     // A poll of empty queues changes nothing, so it stays out of the fake Redis's log of changes.
     if (this.settings.queues.every((queue) => redis.data.broker.count(queue) === 0)) return [];
     const queues = redis.data.broker.traffic.inOrder(this.settings.queues, () => chance.next());

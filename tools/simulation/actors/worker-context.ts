@@ -19,8 +19,6 @@ export interface WorkerSettings {
   readonly prefetch: number;
   /** Maximum number of concurrent tasks. */
   readonly slots: number;
-  /** Whether it claims nothing while its pod is cordoned. Default true. */
-  readonly canRest?: boolean;
   /** The virtual time until which it claims nothing. */
   readonly pausedUntilMs: number;
   /** How long a task usually takes. */

@@ -39,7 +39,7 @@ export interface PodOwner {
 }
 
 /** The pod of a worker, its queues and its capacity. */
-type WorkerPlacement = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'prefetch' | 'canRest' | 'isOld'>;
+type WorkerPlacement = Pick<WorkerSettings, 'podUid' | 'queues' | 'slots' | 'prefetch' | 'isOld'>;
 
 export class WorkerFleet {
   /** Set in a world whose canvases come from a Celery client. */

@@ -23,7 +23,7 @@ export function withKeyedQueue(drawn: SwarmConfig, seed: number): SwarmConfig {
     troubled: chance.pick([0, 0.05, 0.15]),
     priorities: chance.pick([[0], [0], [0, 3, 3, 3]]),
   };
-  const singlePool = { weights: undefined, rolloutAtMs: undefined, beside: undefined, canRest: true };
+  const singlePool = { weights: undefined, rolloutAtMs: undefined, beside: undefined };
   const pool = drawn.pool && { ...drawn.pool, ...singlePool, limits: drawChanges(chance, drawn.pool, 20 * taskMs) };
   const size = { ...drawn.size, wide: Math.min(drawn.size.wide, 10) };
   const plain = { queueComesLate: false, crowd: undefined, escalation: undefined };

@@ -65,7 +65,6 @@ export const allowances = {
 
   PoolEdited: { promises: ['P7', 'P8', 'P14', 'P28', 'P30'], worlds: 71 },
   BusyPodAfterFault: { promises: ['P7'], worlds: 0 },
-  OldWorkers: { promises: ['P7', 'P29'], worlds: 3 },
   PodForUnknownTask: { promises: ['P28'], worlds: 0 },
   RefusedAfterFault: { promises: ['P26'], worlds: 4 },
   DeathBeforeAck: { promises: ['P23', 'P24'], worlds: 0 },

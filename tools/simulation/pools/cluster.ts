@@ -1,7 +1,6 @@
 // Simulates what Kubernetes does with the Deployment of a pool, as its controllers and kubelets would: pods start, roll
 // out, are asked to stop and are killed after their grace period. It also injects evictions, preemptions and lost
 // nodes.
-import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import { createHash } from 'node:crypto';
 import type { KubeRequest } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
@@ -93,7 +92,7 @@ export class SimulatedCluster {
 
   /** The leases that the workers in these pods hold. */
   leases(podUids: readonly string[]): readonly WorkerLease[] {
-    const { concurrency: slots, canRest, adaptiveWaitMs } = this.#options.swarm;
+    const { concurrency: slots, adaptiveWaitMs } = this.#options.swarm;
     return podUids.flatMap((podUid) => {
       const lease = this.#leaseOf(podUid);
       const done = adaptiveWaitMs === undefined ? undefined : this.#pods.get(podUid)?.worker?.done;
@@ -104,8 +103,6 @@ export class SimulatedCluster {
               podUid,
               slots,
               busy: lease.busy,
-              canRest,
-              keyRulesVersion: keyRulesVersions.current,
               ...(done && { done }),
             },
           ];
@@ -299,10 +296,10 @@ export class SimulatedCluster {
   #run(pod: SimulatedPod): void {
     if (!pod.isActive || pod.worker !== undefined) return;
     const { fleet, swarm, world } = this.#options;
-    const { concurrency: slots, canRest, rolloutAtMs } = swarm;
+    const { concurrency: slots, rolloutAtMs } = swarm;
     const isOld = rolloutAtMs !== undefined && pod.image === firstImage;
     const queues = [...queuesOf(swarm).keys()];
-    pod.worker = fleet.startWorker({ podUid: pod.uid, queues, slots, prefetch: slots, canRest, isOld }, this);
+    pod.worker = fleet.startWorker({ podUid: pod.uid, queues, slots, prefetch: slots, isOld }, this);
     pod.readyAtMs = world.timeline.nowMs;
     this.#writePodStatus(pod);
   }

@@ -68,7 +68,6 @@ const undisturbed = { deletes: 0, cancels: 0, deadlines: 0, queueComesLate: fals
 
 function pausedWhileBusy(drawn: SwarmConfig): SwarmConfig {
   const changes = {
-    canRest: true,
     edits: 0,
     limits: undefined,
     rolloutAtMs: undefined,

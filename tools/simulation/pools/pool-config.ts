@@ -20,8 +20,6 @@ export interface PoolSwarmConfig {
   readonly taskMs: number;
   /** How often the user changes the replica limits. */
   readonly edits: number;
-  /** Whether its workers stop claiming when their pod is cordoned. Those of version 0.1.0 do not. */
-  readonly canRest: boolean;
   /**
    * When the user applies an image with new tasks, and submits the Workflows that use them. If absent, all images have
    * all tasks.
@@ -80,7 +78,6 @@ export function drawPool(chance: SeededRandom): PoolSwarmConfig {
     pollIntervalMs: chance.pick([250, 1_000, 3_000]),
     taskMs: chance.pick([20, 300, 3_000, 10_000]),
     edits: chance.pick([0, 0, 1, 3]),
-    canRest: chance.split('rest').happens(0.8),
     pause: drawPause(chance.split('pause')),
     idleTimeoutMs: chance.split('idle').pick([0, 0, 0, 3_000, 40_000]),
     limits: ofLimits.happens(fractionWithLimits) ? drawLimits(ofLimits) : undefined,

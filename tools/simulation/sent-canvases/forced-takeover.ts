@@ -99,7 +99,7 @@ function worldOf(
     workflowAfterMs: neverMs,
     maxRunning: undefined,
     engineFullUntilMs: 0,
-    hasOldWorkers: false,
+    hasUntriedImage: false,
     oneTripSteps: Number(hasOneTripSteps),
     asCelery: sender === 'ArpeggioCelery',
     direct: Number(sender === 'Client'),

@@ -17,9 +17,9 @@ export interface SentSwarmConfig {
   readonly defaultMaxRunning?: number;
   /** The engine has no capacity until this virtual time, so small canvases that need it wait in the backlog. */
   readonly engineFullUntilMs: number;
-  /** Whether the pool does not declare that its workers continue canvases. The engine then drives all of them. */
-  readonly hasOldWorkers: boolean;
-  /** The probability that a worker ends a step with one script where it can. Older workers never do. */
+  /** Whether the pool's status lacks `continuesCanvases`. The engine then drives all canvases. */
+  readonly hasUntriedImage: boolean;
+  /** The probability that a worker ends a step with one script where it can. */
   readonly oneTripSteps: number;
   /** The probability that a task has a callback, and separately that it has an errback. */
   readonly handlers: number;
@@ -78,7 +78,7 @@ export function withSentCanvases<Config extends BaseConfig>(chance: SeededRandom
     workflowAfterMs: chance.happens(0.15) ? undefined : chance.pick([1_000, 1_000, 5_000, neverMs, neverMs]),
     maxRunning: chance.pick([1, 100, 100]),
     engineFullUntilMs: chance.pick([0, 0, 4_000]),
-    hasOldWorkers: chance.happens(0.1),
+    hasUntriedImage: chance.happens(0.1),
     handlers: chance.pick([0, 0.3]),
     direct: chance.pick([0, 0.5, 1]),
     clientIds: chance.pick([0, 0.5, 1]),

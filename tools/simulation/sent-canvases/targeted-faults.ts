@@ -46,7 +46,13 @@ export function withTargetedFaults(drawn: SwarmConfig, kinds: readonly TargetedF
 
 /** Options for worlds in which workers drive four canvases under these faults. */
 export function drivenWorlds(kinds: readonly TargetedFaultKind[], change: Partial<SentSwarmConfig> = {}) {
-  const usual = { canvases: 4, workflowAfterMs: neverMs, maxRunning: undefined, hasOldWorkers: false, oneTripSteps: 0 };
+  const usual = {
+    canvases: 4,
+    workflowAfterMs: neverMs,
+    maxRunning: undefined,
+    hasUntriedImage: false,
+    oneTripSteps: 0,
+  };
   return {
     canvasesSent: true,
     kinds: [],

@@ -99,7 +99,7 @@ function withLateRollout(pool: PoolSwarmConfig): PoolSwarmConfig {
 
 /** The pause comes while pods run tasks and more wait. */
 function pausedWhileBusy(pool: PoolSwarmConfig): PoolSwarmConfig {
-  const small = { minReplicas: 1, maxReplicas: 2, concurrency: 1, canRest: true };
+  const small = { minReplicas: 1, maxReplicas: 2, concurrency: 1 };
   return { ...pool, ...small, pause: { fromMs: testedAtMs + 2_000, toMs: testedAtMs + 17_000 } };
 }
 

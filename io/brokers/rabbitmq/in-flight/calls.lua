@@ -12,8 +12,8 @@
 -- - `Free`: the worker has given the message up without ending its task, so a copy may run.
 --
 -- An exchange may route one message to several queues, and its task then runs once for each. So a state has the mark of
--- its queue, `@<digest>`, where workers of 0.8.0 and before overlook it: among the flags of `Held`, or else at the start
--- of the second line. The first queue uses the key that those workers know, and each other queue a key of its own.
+-- its queue, `@<digest>`: among the flags of `Held`, or else at the start of the second line. The first queue uses the
+-- call's key, and each other queue a key of its own.
 --
 -- KEYS: the worker's in-flight record, a hash of `[message, "", queue]` by tag; and its index, the tags by time.
 -- ARGV: two JSON objects, `worker` and `request`. Then one text for each of `request.messages`, which is not parsed.
@@ -25,7 +25,6 @@
 -- - worker.resultIsLast: the worker stores a task's final result after all its other work for that task.
 -- - worker.runsEqualCalls: the worker runs a first delivery even while another message with the same call is running.
 --   Without this flag, that delivery counts as a copy.
--- - worker.olderFormat: which keys of releases up to 0.3.0 the worker also uses (`older-workers.lua`).
 -- - request.now: optional. The time in seconds, for an in-flight record that uses its worker's clock.
 -- - request.messages: each has its `tag`, `call` and `queue`, and the fields that the including script lists.
 
@@ -68,13 +67,6 @@ local function markOf(queue)
   return queueMarks[queue]
 end
 
--- The queue of an entry in an in-flight record, or nil if it names none. Also returns whether there is such an entry.
-local function queueOfEntry(record, tag)
-  local entry = redis.call('HGET', record, tag) or redis.call('HGET', record, tag .. RELEASED)
-  local queue = entry and string.match(entry, '^.*, "", (".*")%]$')
-  return queue and cjson.decode(queue) or nil, entry ~= false
-end
-
 local function stateIn(text)
   if not text then return {} end
   local kind, flags, holderRecord, tag = string.match(text, '^(%a+)([^\n]*)\n([^\n]*)\n(.*)')
@@ -86,12 +78,11 @@ local function stateIn(text)
 end
 
 -- Reads the state of a message's call in its queue, and sets `message.key` to the key that has it. A state without a
--- mark counts for every queue, unless its holder's record says which.
+-- mark, which 0.8.0 stored, counts for every queue.
 local function readState(message)
   local sharedText, queueText = unpack(redis.call('MGET', sharedKeyOf(message), queueKeyOf(message)))
   local state = stateIn(sharedText)
-  local heldIn = state.isHeld and not state.mark and queueOfEntry(state.inFlight, state.tag)
-  local mark = heldIn and markOf(heldIn) or state.mark
+  local mark = state.mark
   local isShared = mark == markOf(message.queue) or not (mark or queueText)
   message.key = isShared and sharedKeyOf(message) or queueKeyOf(message)
   return isShared and state or stateIn(queueText)
@@ -109,8 +100,6 @@ local function requeueSourceOf(state)
   return redis.call('HEXISTS', state.inFlight, state.tag .. RELEASED) == 1 and 'Book' or nil
 end
 
---include ../../../compat/rabbitmq/older-workers.lua
-
 local function heldTextOf(message)
   -- A message that was parked exists only in the in-flight record, no longer in RabbitMQ.
   return ((worker.bookReturns or message.isLined) and 'Held bookReturns ' or 'Held ')
@@ -124,5 +113,4 @@ local function recordHeld(message)
     if not message.key then readState(message) end
     redis.call('SET', message.key, text, 'EX', HELD_SECONDS)
   end
-  older.recordHeld(message)
 end

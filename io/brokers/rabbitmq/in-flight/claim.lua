@@ -49,27 +49,22 @@ local function isPlain(message, entry)
   if message.isAgain or message.sending then return false end
   local key = sharedKeyOf(message)
   local result = worker.resultIsLast and worker.results .. message.id or key
-  local found = redis.call(
-    'EXISTS', key, queueKeyOf(message), copiesKeyOf(message), result, rules, marks, cordon, older.endedKey or key, revoked
-  )
+  local found = redis.call('EXISTS', key, queueKeyOf(message), copiesKeyOf(message), result, rules, marks, cordon, revoked)
   if found ~= 1 then return found == 0 end
   if hasRevokes == nil then hasRevokes = redis.call('EXISTS', revoked) == 1 end
   return hasRevokes and not isRevokedMessage(revokesOf(false), entry, message.queue, message.id)
 end
 
 local function refusalOfFirst(message, state, requeueSource)
-  local ofOlder = older.verdictOf(message)
-  if ofOlder or (requeueSource and not worker.runsEqualCalls) then return {verdict = ofOlder or 'Copy'} end
+  if requeueSource and not worker.runsEqualCalls then return {verdict = 'Copy'} end
   local copies = copiesOf(message)
-  local mayBeOvertaken = copies > (message.knownCopies or 0)
-    or (not message.knownCopies and (hasFinalResult(message, {}) or older.isOver(message)))
+  local mayBeOvertaken = copies > (message.knownCopies or 0) or (not message.knownCopies and hasFinalResult(message, {}))
   if mayBeOvertaken then return {verdict = 'Unsure', copies = copies} end
   -- A full Redis without reserve refuses this write, which changes nothing. It must come first, since Redis refuses no
   -- write after a removal in the same script.
   redis.call('SET', message.key .. ':none', '', 'XX')
   -- If this call is requeued, the recorded end of the earlier one must not stop it.
   if state.over then redis.call('DEL', message.key) end
-  older.recordNewCall(message)
 end
 
 local function refusalOfQueue(queue)
@@ -93,10 +88,7 @@ local function addInFlight(message, entry)
 end
 
 local function claimFastPath(message, entry)
-  local ofOlder = older.verdictOf(message)
-  if ofOlder then return {verdict = ofOlder} end
   addInFlight(message, entry)
-  older.recordNewCall(message, true)
   recordHeld(message)
   return mayRun
 end

@@ -10,7 +10,7 @@ local function copiesKeyOf(message) return prefix .. 'arp:copies-begun:' .. mess
 local function lossKeyOf(message) return prefix .. 'arp:lost:' .. string.match(message.call, '^(.*)#') end
 
 -- The headers that record the deaths of this message's workers, the oldest first (`unacked-sets.ts`). The list
--- also has those of other queues. An operator of 0.8.0 or before named no queue.
+-- also has those of other queues. Those that 0.8.0 stored name no queue.
 local function lossesOf(message)
   local losses = {}
   for _, headers in ipairs(redis.call('LRANGE', lossKeyOf(message), 0, -1)) do
@@ -54,9 +54,7 @@ local function refusalOfCopy(message, state, requeueSource)
     return {verdict = 'Held'}
   end
   if requeueSource then return {verdict = 'Copy'} end
-  local ofOlder = older.verdictOf(message)
-  if ofOlder then return {verdict = ofOlder} end
-  if state.over or older.isOver(message) or isEndedByResult(message, state) then
+  if state.over or isEndedByResult(message, state) then
     forgetLosses(message)
     return {verdict = 'Ended'}
   end

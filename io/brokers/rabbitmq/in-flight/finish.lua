@@ -42,7 +42,7 @@ local function recordFinished(message)
   message.key = sharedKeyOf(message)
   local text = write(message, seconds, 'GET')
   local wasRecorded = not message.leavesBook or leaveRecord(message)
-  if text == heldTextOf(message) then return older.recordFinished(message, seconds > 0) end
+  if text == heldTextOf(message) then return end
   local before = stateIn(text)
   if (text or wasRecorded) and before.mark ~= markOf(message.queue) then
     writeBack(message.key, before)
@@ -55,7 +55,6 @@ local function recordFinished(message)
   elseif longer and longer > seconds then
     write(message, longer)
   end
-  older.recordFinished(message, false)
 end
 
 for at, message in ipairs(request.messages) do

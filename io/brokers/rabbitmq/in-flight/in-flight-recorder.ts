@@ -86,7 +86,7 @@ export class InFlightRecorder {
   constructor({ client, keys, podUid, resultPrefix }: InFlightRecorderOptions) {
     this.#client = client;
     this.#recordKeys = [keys.unacked, keys.unackedIndex];
-    const finisher = { prefix: keys.list(''), bookReturns: true, resultIsLast: true, olderFormat: 'Attempts' };
+    const finisher = { prefix: keys.list(''), bookReturns: true, resultIsLast: true };
     const results = resultKeyPrefixesOf(resultPrefix)[0] + resultKeyPrefix;
     this.#finishWorkerJson = JSON.stringify(finisher);
     this.#workerJson = JSON.stringify({ ...finisher, pod: podUid, results });

@@ -42,7 +42,7 @@ local rule = redis.call('HGET', prefix .. 'RULES_KEY', queue)
 local parkedMarkers = prefix .. 'PARKED_KEY'
 
 -- Returns the key that marks a call as parked in a queue, and whether it exists. As in `calls.lua`, the first queue uses
--- the key that older parkers know. Its value is the queue, or empty if such a parker wrote it.
+-- the call's key. Its value is the queue, or empty if 0.8.0 stored it.
 local function parkedMarkerOf(call, itsQueue)
   local sharedKey, queueKey = parkedMarkers .. call, parkedMarkers .. call .. '@' .. itsQueue
   local first, own = unpack(redis.call('MGET', sharedKey, queueKey))

@@ -33,7 +33,6 @@ if isFull then allowBoundedWrites(inFlight) end
 for at, message in ipairs(request.messages) do
   redis.call('HSET', inFlight, message.tag, ARGV[at + 2])
   redis.call('ZADD', index, now(), message.tag)
-  older.recordNewCall(message, true)
   recordHeld(message)
   -- The queue may have got a limit since the last batch.
   recordStarts(rules, message.queue, serverTime(), inFlight, {message.tag})

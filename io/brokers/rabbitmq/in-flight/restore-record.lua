@@ -28,7 +28,7 @@ local function restore(message, entry)
   -- key says that this worker has finished with the message, that counts only with `canStop`: Celery workers reuse
   -- tags, so the key may be left from an earlier delivery.
   local isReturned = isOwn(state, message) and (state.isHeld or request.canStop)
-  local isOthers = requeueSourceOf(state) or older.verdictOf(message)
+  local isOthers = requeueSourceOf(state)
   if not (wasUnreleased or message.isReleasing) and (isReturned or (isOthers and request.canStop)) then return false end
   redis.call('HSET', inFlight, tag, entry)
   redis.call('ZADD', index, now(), tag)

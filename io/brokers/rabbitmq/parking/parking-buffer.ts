@@ -64,7 +64,7 @@ export class ParkingBuffer {
 
   constructor(options: ParkingBufferOptions) {
     this.#options = options;
-    this.#worker = JSON.stringify({ prefix: options.prefix, olderFormat: 'Attempts' });
+    this.#worker = JSON.stringify({ prefix: options.prefix });
   }
 
   /** How many messages are neither parked nor dropped. */

@@ -10,7 +10,6 @@ import {
   encodeControlRequest,
   replyExchange,
 } from '#core/celery/control/control-message.ts';
-import { prioritySeparator } from '#core/celery/queue-key.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { broadcastLua } from '../../lua-scripts.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
@@ -25,8 +24,6 @@ const MIN_POLL_MS = 5;
 const MAX_POLL_MS = 100;
 /** The reply list must outlast a busy worker's task, or its late reply would create a list that never expires. */
 const REPLY_TTL_SECONDS = 7 * 86_400;
-/** kombu's own lifetime for bindings that are not permanent. */
-const BINDING_MS = 3_600_000;
 
 const broadcast = redisScript(broadcastLua);
 
@@ -56,16 +53,13 @@ export class RedisInspector implements WorkerInspector {
   async #query(questions: readonly WorkerCommand[]): Promise<WorkerReplies> {
     const tickets = questions.map(() => randomUUID());
     const list = this.#keys.list(this.#queue);
-    const binding = this.#keys.binding(replyExchange);
-    const member = [this.#queue, '', this.#queue].join(prioritySeparator);
     const messages = questions.map((question, at) => {
       const reply = { routingKey: this.#queue, ticket: tickets[at] ?? '', isDirect: true } as const;
       return encodeControlRequest({ ...question, destination: undefined, pattern: undefined, reply }, randomUUID());
     });
     const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
-    const keys = [binding, this.#keys.bindingDeadlines, list, this.#keys.declared];
-    const listeners = this.#keys.binding(controlExchange);
-    const args = [member, replyExchange, Date.now() + BINDING_MS, REPLY_TTL_SECONDS, channel, listeners, ...messages];
+    const keys = [list, this.#keys.declared];
+    const args = [REPLY_TTL_SECONDS, channel, ...messages];
     let isComplete = false;
     try {
       const recipients = Number(await withBrokerErrors(broadcast.run(this.#client, keys, args)));
@@ -76,9 +70,9 @@ export class RedisInspector implements WorkerInspector {
       isComplete = byCommand.every(({ length }) => length >= recipients);
       return withoutOperators({ recipients, replies: byCommand });
     } finally {
-      // If this fails, the keys expire, and the binding is used again.
+      // If this fails, the list expires.
       const emptied = isComplete ? this.#client.del(list) : this.#client.ltrim(list, -1, -1);
-      await Promise.allSettled([this.#client.srem(binding, member), emptied]);
+      await emptied.catch(() => undefined);
     }
   }
 
@@ -86,8 +80,7 @@ export class RedisInspector implements WorkerInspector {
   requiredPermissions(): string {
     const channel = this.#keys.channel(this.#client.options.db ?? 0, controlExchange);
     const replies = `${this.#keys.list('arpeggio-*')}.${replyExchange}`;
-    const keys = [this.#keys.binding(replyExchange), this.#keys.bindingDeadlines, replies];
-    return [`&${channel}`, ...keys.map((key) => `~${key}`)].join(' ');
+    return `&${channel} ~${replies}`;
   }
 
   /**

@@ -4,7 +4,6 @@ import { defined } from '#core/base/defined.ts';
 import { parseGpuReport } from '#core/gpus/gpu-report.ts';
 import { refusalReport } from '#core/execution/refused-write.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
-import { keyRulesVersions } from '#core/compat/key-rules-version.ts';
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 import { parseTag } from '../../delivery-tag.ts';
 
@@ -32,7 +31,7 @@ export function parseLeases(flat: readonly string[]): WorkerLease[] {
 
 function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
   try {
-    const { slots, busy, room, canRest, isResting, early, concerns, ...more } = JSON.parse(text) as Readonly<
+    const { slots, busy, room, isResting, early, concerns, ...more } = JSON.parse(text) as Readonly<
       Record<string, unknown>
     >;
     if (typeof slots !== 'number' || typeof busy !== 'number') return undefined;
@@ -40,7 +39,6 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
       slots,
       busy,
       ...(typeof room === 'number' ? { room } : {}),
-      ...(canRest === true ? { canRest } : {}),
       ...(typeof isResting === 'boolean' ? { isResting } : {}),
       ...(Array.isArray(early) && early.length > 0 ? { early: early.map(String) } : {}),
       ...(isListOfTexts(concerns) ? { concerns } : {}),
@@ -57,15 +55,11 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
 }
 
 function flagsOf(lease: Readonly<Record<string, unknown>>): Partial<WorkerLease> {
-  // Workers of 0.4.0 report only `knowsKeys`.
-  const { isLoading, knowsKeys, keyRulesVersion = knowsKeys === true ? keyRulesVersions.first : undefined } = lease;
   return {
-    ...(isLoading === true ? { isLoading } : {}),
-    ...(lease['continuesCanvases'] === true ? { continuesCanvases: true } : {}),
+    ...(lease['isLoading'] === true ? { isLoading: true } : {}),
     ...(lease['isolatesSuspect'] === true ? { isolatesSuspect: true } : {}),
     ...(lease['lacksBroker'] === true ? { lacksBroker: true } : {}),
     ...(lease['lacksResults'] === true ? { lacksResults: true } : {}),
-    ...(typeof keyRulesVersion === 'number' ? { keyRulesVersion } : {}),
   };
 }
 

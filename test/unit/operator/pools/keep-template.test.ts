@@ -3,7 +3,6 @@ import { compactLauncherProtocol, launcherProtocol } from '#core/celery/launcher
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { buildDeployment, type DeploymentInputs, type DesiredDeployment } from '#operator/desired/deployment.ts';
 import { keepTemplate, type TemplateInputs } from '#operator/desired/keep-template.ts';
-import { forPod, launcherOf, type CeleryDeployment } from '../../../released/celery-deployments.ts';
 
 const celery = { runtime: 'Celery', celery: { app: 'shop', pool: 'prefork' } };
 
@@ -15,14 +14,13 @@ function poolWith(fields: object) {
   const pool = {
     metadata: { name: 'shop', namespace: 'ml', uid: 'u', generation: 2 },
     spec: { queues: ['cpu'], image: 'shop:1', concurrency: 4, drainTimeout: '1m', ...fields },
-    status: { observedGeneration: 1, template: { hash: 'a' } },
   } as unknown as WorkerPool;
   const connection = { connection: 'arpeggio', connectionVersion: 's/1' };
   const build = (inputs: Partial<DeploymentInputs> = {}) =>
     buildDeployment(pool, { replicas: 2, queueNames: ['cpu'], defaultImage: 'worker:0', ...connection, ...inputs });
   const apply = (deployment?: DesiredDeployment, inputs: Partial<TemplateInputs> = {}, desired = build()) => {
     const usual = { specHash: 'a', operatorVersion: '2', chartValues: {}, isWorking: () => true };
-    return keepTemplate(desired, { pool, deployment, ...usual, ...inputs });
+    return keepTemplate(desired, { deployment, ...usual, ...inputs });
   };
   // The earlier release had another variable, another volume and another launcher.
   const built = replaced(replaced(build(), 'ARPEGGIO_POOL', 'OLD'), '"name":"tmp"', '"name":"old"');
@@ -36,12 +34,10 @@ describe.each([
   ['Celery behind an entrypoint', { ...celery, celery: { ...celery.celery, keep: ['Entrypoint'] } }],
 ])('after an operator upgrade, a worker pool (%s)', (_runtime, fields) => {
   const { build, apply, earlier } = poolWith(fields);
-  const unrecorded = replaced(earlier, 'arpeggio.dev/applied-for', 'other');
 
   describe.each([
     ['that an earlier release applied', earlier],
-    ['that 0.5.0 applied', unrecorded],
-    ['that is already being kept', apply(unrecorded)],
+    ['that is already being kept', apply(earlier)],
   ])('with a pod template %s', (_origin, existing) => {
     test('keeps its old pod template while it runs tasks, and still scales', () => {
       expect(earlier.spec.template).not.toEqual(build().spec.template);
@@ -87,12 +83,5 @@ describe('after an operator upgrade, a Celery pool that is running tasks', () =>
   test('gets new pods when one of its queues sets `inFlightRecord: Synchronous`', () => {
     const desired = build({ synchronousQueues: ['cpu'] });
     expect(apply(earlier, {}, desired).spec).toEqual(desired.spec);
-  });
-
-  test("has an annotation on its Deployment that stops older operator versions from replacing the pool's pods", () => {
-    for (const applied of [apply(), apply(earlier)] as unknown as CeleryDeployment[]) {
-      const inputs = { secret: { uid: 's', resourceVersion: '1' }, launcher: launcherOf(applied), uids: new Map() };
-      expect(forPod(applied, inputs).metadata).toEqual(applied.metadata);
-    }
   });
 });

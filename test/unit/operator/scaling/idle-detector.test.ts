@@ -17,10 +17,6 @@ test('a pool counts as busy if its tasks are too short to be sampled, or if its 
   expect(idleness.isWorking({ currentReplicas: 1 }, 600_000)).toBe(true);
 });
 
-test('the operator does not wait for a busy pool to become idle before replacing workers that are too old to serve one of its queues', () => {
-  expect(new IdleDetector().isWorking({ ...withTasks(1), unsupportedQueue: 'q' }, 0)).toBe(false);
-});
-
 test('a pool without pods is idle at once', () => {
   expect(new IdleDetector().isWorking({ ...withTasks(1), currentReplicas: 0 }, 0)).toBe(false);
 });

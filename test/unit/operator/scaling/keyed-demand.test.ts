@@ -10,8 +10,6 @@ import { StalledQueues } from '#operator/maintenance/depths/stalled-queues.ts';
 import type { JobDeps, JobScope } from '#operator/maintenance/job.ts';
 import { maintainKeyedQueues } from '#operator/maintenance/queues/maintain-keyed-queues.ts';
 import { queueNameGroup } from '#operator/observed/object-groups.ts';
-import type { Pod } from '#operator/observed/observed-objects.ts';
-import { hasFirstVersionWorker, keyRulesVersionOf } from '#operator/compat/worker-capabilities.ts';
 
 const ref = { namespace: 'ml', name: 'arpeggio' };
 const mutex = { perKey: { key: 'task', maxInFlight: 1 } };
@@ -93,30 +91,6 @@ describe('for a queue with per-key limits or deduplication, the number of tasks 
     },
   );
 
-  test("is computed in the same way for workers of version 0.4.0, as long as they support the queue's settings", () => {
-    const own = poolOf('a');
-    const sources = { ...sourcesOf({ lines: { startable: 8 } }), keyRulesVersionOf: () => 1 };
-    expect(findDemand(own, [own], sources)).toMatchObject({ waiting: 8 });
-  });
-
-  test.each([
-    { version: 0, spec: mutex },
-    { version: 1, spec: { perKey: { ...mutex.perKey, strictOrder: true } } },
-  ])(
-    "is only one for a pool whose workers are too old for the queue's settings (feature version $version), while a newer pool scales for all tasks",
-    ({ version, spec }) => {
-      const pools = [poolOf('a'), poolOf('b')];
-      const sources = {
-        ...sourcesOf({ spec, lines: { startable: 8 }, inFlight: 2 }),
-        keyRulesVersionOf: ({ metadata }: WorkerPool) => (metadata.name === 'a' ? version : 2),
-      };
-      expect(pools.map((own) => findDemand(own, pools, sources))).toEqual([
-        { waiting: 1, held: 0, inFlight: 2 },
-        { waiting: 8, held: 0, inFlight: 0 },
-      ]);
-    },
-  );
-
   test("is one task while the operator fails to sort the queue's messages by key", () => {
     const [own, sources] = [poolOf('a'), sourcesOf({})];
     const reading = { ...sources.reading, failingMaintenance: new Set(['q']) };
@@ -176,31 +150,3 @@ test.each([
     expect(attempt).toHaveBeenCalledTimes(stay ? 0 : 1);
   },
 );
-
-describe("the version of per-key limits and deduplication that a pool's workers support", () => {
-  const pods = ['p', 'r'].map((uid): Pod => ({ metadata: { name: uid, uid }, status: { phase: 'Running' } }));
-  const old = { podUid: 'p', slots: 1, busy: 0 };
-  const [first, current] = [
-    { ...old, keyRulesVersion: 1 },
-    { ...old, podUid: 'r', keyRulesVersion: 2 },
-  ];
-  const status = { observedGeneration: 1, conditions: [{ type: 'Ready', reason: 'WorkersTooOld' }] };
-  test.each([
-    { why: 'is none if no worker reports one', leases: [old], version: 0 },
-    { why: 'is that of its newest worker', leases: [old, current], status, version: 2 },
-    { why: 'is that of 0.4.0', leases: [first], version: 1, ignoresHeaders: true },
-    { why: 'does not hide a worker of 0.4.0', leases: [first, current], version: 2, ignoresHeaders: true },
-    { why: 'is the current one before any worker has reported', version: 2 },
-    { why: 'is remembered at zero pods', status: { ...status, keyRulesVersion: 1 }, version: 1, ignoresHeaders: true },
-    { why: 'is read from the status that 0.4.0 wrote', status, version: 0 },
-    { why: 'is forgotten when the spec changes', status: { ...status, observedGeneration: 0 }, version: 2 },
-    { why: 'is the current one at zero Celery pods', status, spec: { runtime: 'Celery', image: 'app' }, version: 2 },
-  ])(
-    "is taken from the workers' reports, or from the pool's status if no worker runs: the version $why",
-    ({ leases = [], version, ignoresHeaders = false, ...own }) => {
-      const pool = { ...poolOf('a').pool, ...own } as WorkerPool;
-      expect(keyRulesVersionOf(pool, pods, leases)).toBe(version);
-      expect(hasFirstVersionWorker(pool, pods, leases)).toBe(ignoresHeaders);
-    },
-  );
-});

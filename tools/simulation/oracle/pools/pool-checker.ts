@@ -151,7 +151,6 @@ export class PoolChecker {
   #checkPause(claimedAfterMs: number): void {
     const holds = claimedAfterMs <= pausedWithinMs + 2 * this.#swarm.pollIntervalMs;
     this.#assert('P29', holds, () => `a pod took a task ${claimedAfterMs} ms after the pool was paused`, {
-      OldWorkers: !this.#swarm.canRest,
       LateAfterFault: this.#world.oracle.aftermath.isActive(pauseDelayingFaults),
     });
   }
@@ -179,7 +178,6 @@ export class PoolChecker {
   onScaleDownStop({ name, busy }: { readonly name: string; readonly busy: number }): void {
     this.#assert('P7', busy === 0, () => `${name} was asked to go with ${busy} tasks, since fewer pods are wanted`, {
       PoolEdited: this.#hasNewReplicaLimits(),
-      OldWorkers: !this.#swarm.canRest,
       BusyPodAfterFault: this.#world.oracle.aftermath.isActive(stallingFaults),
     });
   }
