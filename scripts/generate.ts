@@ -24,12 +24,14 @@ const { buildGeneratedFiles } = await import('./generated/files.ts');
 const { releasedNames } = await import('./generated/released-names.ts');
 const {
   buildReleasedNamesPage,
+  readManual,
   releasedNamesPath,
   missingReleasedNames: vanishedNames,
 } = await import('./generated/released-names-page.ts');
 
 const names = releasedNames();
-const files = new Map([...buildGeneratedFiles(), [releasedNamesPath, buildReleasedNamesPage(names)]]);
+const generated = buildGeneratedFiles();
+const files = new Map([...generated, [releasedNamesPath, buildReleasedNamesPage(names, readManual(generated))]]);
 const missing = vanishedNames(names);
 for (const name of missing) {
   console.error(

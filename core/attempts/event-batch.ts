@@ -32,8 +32,8 @@ export interface MemoryReading {
 }
 
 /**
- * One element of the attempt record. Both runtimes write it as JSON, with `atMs` first. Workers of earlier versions
- * write only the array `notes`.
+ * One element of the attempt record. Both runtimes write it as JSON, with `atMs` first. Those that early releases stored
+ * have only the array `notes`.
  */
 export interface AttemptEventBatch extends EventBatchWriter {
   readonly atMs: number;
@@ -46,7 +46,7 @@ export interface AttemptEventBatch extends EventBatchWriter {
   readonly lostSinceMs?: number;
   /** A snapshot of all attempts that were running at `atMs`. */
   readonly running?: readonly AttemptEvent[];
-  /** Read at `atMs`. Absent without a memory limit, in batches that follow closely, and up to version 0.4.0. */
+  /** Read at `atMs`. Absent without a memory limit, and in batches that follow closely. */
   readonly memory?: MemoryReading;
   /** The samples since the last batch, if the worker measures its GPUs. */
   readonly gpu?: readonly GpuSample[];

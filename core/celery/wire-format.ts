@@ -29,7 +29,7 @@ export interface WireFormat {
   /** Undefined on RabbitMQ. */
   readonly lists: PriorityLists | undefined;
   readonly acceptsJson: boolean;
-  /** Absent on Redis, and from workers of 0.8.0 and before. */
+  /** Absent on Redis, and in reports that 0.8.0 stored. */
   readonly bindings?: AppBindings;
   /** When a worker last reported it. */
   readonly atSeconds: number;

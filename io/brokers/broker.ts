@@ -147,15 +147,14 @@ export interface Broker {
   requeueFromUnresponsive(podUid: string): Promise<number>;
   /**
    * Cordons these pods: their workers claim no more messages, for `forMs` or until they are uncordoned. Once this has
-   * resolved, none of their claims returns anything. They finish the messages that they hold. Workers of version 0.1.0
-   * ignore this.
+   * resolved, none of their claims returns anything. They finish the messages that they hold.
    */
   cordon(podUids: readonly string[], forMs: number): Promise<void>;
   /** Lets the workers of these pods claim messages again. */
   uncordon(podUids: readonly string[]): Promise<void>;
   /**
    * Sets the traffic rules of these queues, which limit all workers together. Undefined removes the limits. The rules
-   * apply from the next claim on. Workers of version 0.1.0 ignore them.
+   * apply from the next claim on.
    */
   setRules(rules: ReadonlyMap<string, TrafficRules | undefined>): Promise<void>;
 }

@@ -46,9 +46,8 @@ local function startsOf(key, queue, time)
   if not rule then return math.huge, 0 end
   local paused, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
   maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
-  -- `encodeTrafficRules` says "paused" in one of three positions. With rules by key, the first number only shuts out
-  -- older workers, and the sixth counts. If the sixth has to shut out workers of 0.4.0, the digit after the JSON
-  -- counts.
+  -- `encodeTrafficRules` says "paused" in one of three positions. With rules by key, the sixth number counts, or the
+  -- digit after the JSON if there is one.
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if maxInFlight > 0 then
@@ -65,7 +64,7 @@ local function startsOf(key, queue, time)
   return starts, waitMs
 end
 
--- Counts claimed messages, so that the operator can report a queue's throughput. Older workers do not count theirs.
+-- Counts claimed messages, so that the operator can report a queue's throughput.
 local function countTaken(key, queue, count)
   redis.call('HINCRBY', key .. ':taken', queue, count)
 end

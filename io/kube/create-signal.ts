@@ -25,9 +25,7 @@ export async function createSignal(
     const detail = error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, '');
     const isUnserved = error.code === 'NotFound' && !detail.startsWith('there is no run');
     return fail(
-      isUnserved
-        ? `${detail}; signals need the data API of Arpeggio 0.5.0 or later (the chart's dataApi.enabled)`
-        : withNeededRole(detail),
+      isUnserved ? `${detail}; signals need the data API (the chart's dataApi.enabled)` : withNeededRole(detail),
     );
   }
 }

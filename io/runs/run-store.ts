@@ -34,7 +34,7 @@ export type BeginResponse =
   | { readonly ok: false; readonly refusal: 'StaleFence'; readonly fence: number }
   | { readonly ok: false; readonly refusal: 'HeadMissing' };
 
-/** A shard's fence, and the last `takeShard` that the store knows of. Operators before 0.7.0 change only the fence. */
+/** A shard's fence, and the last `takeShard` that the store knows of. */
 export interface StoredFence {
   /** 0 if the store has none. */
   readonly fence: number;

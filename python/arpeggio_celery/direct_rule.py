@@ -42,7 +42,7 @@ def read_rule(app: Celery, connection: Connection, queue: str) -> DirectRule | N
     if store is None:
         return None
     text = store.hget(prefix + shared.DIRECT_RULE_KEY + queue, 'rule')
-    # An older operator does not know about rules, so it does not delete one when the queue stops accepting canvases.
+    # A rule counts only while its queue accepts canvases.
     if not text or not takes_canvases(store.hget(prefix + shared.QUEUE_RULES_KEY, queue)):
         return None
     rule = json.loads(text)

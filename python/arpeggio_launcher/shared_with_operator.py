@@ -642,7 +642,6 @@ maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
 keyQueues.isPaused = paused == '1' and string.byte(rule, -1) ~= 48
 local fields = {
 'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
-'checkedAt',
 }
 local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
 for at, name in ipairs(fields) do
@@ -1234,16 +1233,6 @@ if at then call('ZADD', timers, digits(at), name) else call('ZREM', timers, name
 if waiting or group.running then call('HSET', calls, name, cjson.encode(group)) else call('HDEL', calls, name) end
 if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = exclusion}) end
 end
-local EXCLUSION_CHECK_MS, EXCLUSION_BATCH_SIZE = 250, 50
-local function checkExclusionGroups()
-if now - state.checkedAt < EXCLUSION_CHECK_MS then return end
-for _, exclusion in ipairs(call('ZRANGE', exclusions.groupsKey, 0, EXCLUSION_BATCH_SIZE - 1)) do
-local head = exclusions.headOf(exclusion) or exclusion
-state.checkedAt = now
-call('ZADD', exclusions.groupsKey, digits(now), exclusion)
-if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = exclusion}) end
-end
-end
 local function replacePrimary(group, former)
 if group.waiting then
 local from, to = setOf(former), setOf(group.waiting)
@@ -1431,7 +1420,7 @@ end
 return {
 SCHEDULED_MS = SCHEDULED_MS, callsKey = calls, timersKey = timers, endedKey = ended, outcomesKey = outcomes,
 setOf = setOf, groupOf = groupOf, exclusionGroupOf = exclusionGroupOf, settleGroup = settleGroup,
-checkExclusionGroups = checkExclusionGroups, isPartOfReplacement = isPartOfReplacement,
+isPartOfReplacement = isPartOfReplacement,
 isPrimaryBack = isPrimaryBack, recordLocation = recordLocation, admitCall = admitCall, recordClaim = recordClaim,
 recordLeftWorker = recordLeftWorker, leaveGroup = leaveGroup, textToRepark = textToRepark, endTimers = endTimers,
 addEnded = addEnded, nextMerged = nextMerged, readMerged = readMerged, recordDirectClaim = recordDirectClaim,
@@ -1968,7 +1957,6 @@ keyQueues.hasWorkLeft = not keyQueues.isRemoved and (keyQueues.unsorted > 0 or n
 if not keyQueues.isOpen then return end
 roundRobin.releasePermits(dedup.recordLeftWorker)
 roundRobin.rejoinDueKeys(BATCH_SIZE)
-dedup.checkExclusionGroups()
 dedup.endTimers(BATCH_SIZE, function(id)
 schedule = schedule or openSchedule()
 return schedule.named(cjson.encode(id))[1] ~= nil

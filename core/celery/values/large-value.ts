@@ -31,7 +31,7 @@ export const referenceArgumentsHeader = 'arpeggio_given_values';
 export const largeValuesTask = 'arpeggio.with_large_values';
 
 /**
- * The same for references that workers of 0.3.0 would misread, such as those of `list-parts.ts`. The header is then
+ * The same for the references of `list-parts.ts`, and for steps with `stream` or `binary`. The header is then
  * `[mark, task, 2]`.
  */
 export const largeListsTask = 'arpeggio.with_large_lists';
@@ -170,7 +170,7 @@ export function hasListParts(text: string): boolean {
 
 /**
  * Prepares a message whose arguments contain stored references. They get a mark that user data cannot predict, and a
- * header passes that mark to the worker. `isNew`: workers of 0.3.0 must reject the message, whatever its arguments are.
+ * header passes that mark to the worker. `isNew`: the message is a `largeListsTask`, whatever its arguments are.
  */
 export function withMarkedValues(
   draft: TaskMessageDraft,

@@ -134,7 +134,6 @@ const shortDrainSeconds = 600;
 /** Contention shows only once the number of pods has changed. */
 const assumption = 'this assumes that the tasks do not wait for a shared resource, such as a lock or a database';
 
-/** An operator of version 0.4.0 or older writes no trend. */
 function withTrend(constraint: Cause, trend: Diagnosis | undefined, queue: ObservedQueue): Cause {
   if (constraint.cause !== 'PoolTooSmall' || trend === undefined) return constraint;
   const { pool = '', sentence } = constraint;

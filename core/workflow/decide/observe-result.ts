@@ -130,7 +130,7 @@ const largeValuesUnsupportedMessage =
 
 const longListsUnsupportedMessage =
   'the task receives a list that is too long for a message, or uses stream or binary, and its worker cannot ' +
-  'read such values; serve its queue with a WorkerPool whose image has Arpeggio 0.4.0 or later';
+  'read such values; serve its queue with a WorkerPool';
 
 /**
  * Returns the worker that stored a result. With `STARTED`, every worker includes its name. Otherwise Arpeggio's workers

@@ -286,7 +286,7 @@ function mayHaveExpired({ plan, state }: Pick<RunView, 'plan' | 'state'>, { atTi
  */
 
 type CommonFields = Omit<TaskMessageDraft, 'id' | 'task' | 'argsText' | 'kwargsText'> & {
-  /** Workers of 0.3.0 must reject the message. */
+  /** Only the worker of a WorkerPool may run the message. */
   readonly isNew: boolean;
 };
 
@@ -350,7 +350,7 @@ function valueHeadersOf(plan: Plan, step: TaskStep, call: Call): readonly (reado
   return headers;
 }
 
-/** Whether workers of 0.3.0 would ignore these headers, or might read a binary value as text. */
+/** Whether a plain Celery worker would ignore these headers, or might read a binary value as text. */
 function needsNewWorker(plan: Plan, step: TaskStep, { args, kwargs }: Call): boolean {
   if (step.stream === true || step.binary === true) return true;
   return hasBinaryStep(plan) && [kwargs, ...args].some(hasReference);

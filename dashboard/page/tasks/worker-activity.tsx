@@ -14,7 +14,7 @@ export interface WorkerActivity {
    * events.
    */
   readonly recorded: TaskWorker | undefined;
-  /** The running tasks that belong to Workflows. These are known for older worker versions too. */
+  /** The running tasks that belong to Workflows. */
   readonly steps: readonly CurrentTask[];
 }
 

@@ -7,7 +7,7 @@
 -- - family$<name>: a sorted set of the names of the deduplication groups in one exclusion group. The owner has the
 --   score -1. A group that is ready to run has the score of its waiting message. A group that is not ready has +inf. An
 --   exclusion group of equal calls is named after its first member.
--- - families: a sorted set of the names of all exclusion groups, scored by the millisecond of their latest check.
+-- - families: a sorted set of the names of all exclusion groups, scored by the millisecond at which they began.
 
 -- Uses `store` (`store.lua`) and `roundRobin` (`round-robin.lua`).
 local function openExclusionGroups(store, roundRobin)

@@ -37,8 +37,8 @@ local function openGroupFinder(keyQueues, store, encodings, appHeaders, exclusio
     return names[1]
   end
 
-  -- The first of several equal calls is stored under the name that version 0.4.0 computes, whatever its headers are, so
-  -- that workers of that version find its group.
+  -- The first of several equal calls is stored under a name that does not depend on its headers. Workers of 0.9.0 look
+  -- for its group there.
   local function findAmongEqualCalls(message, names, headers)
     local exclusion, group = firstNameInUse(names)
     local hasExclusion = exclusions.hasExclusionGroup(exclusion)

@@ -231,7 +231,6 @@ local function openParking(keyQueues, store, messages, encodings, roundRobin, ex
     if not keyQueues.isOpen then return end
     roundRobin.releasePermits(dedup.recordLeftWorker)
     roundRobin.rejoinDueKeys(BATCH_SIZE)
-    dedup.checkExclusionGroups()
     dedup.endTimers(BATCH_SIZE, function(id)
       schedule = schedule or openSchedule()
       return schedule.named(cjson.encode(id))[1] ~= nil

@@ -112,7 +112,6 @@ local function openRunningPrimary(keyQueues, store, messages, roundRobin, dedup)
     if not name then return false end
     local group = dedup.groupOf(name)
     local waiting, primary = group.waiting, group.running
-    -- Workers of 0.4.0 ignore `isRevoked`, and end these calls with the failure.
     local outcome = cjson.encode({
       into = primary and primary.id or id, status = 'FAILURE', isRevoked = true,
       result = {exc_type = 'TaskRevokedError', exc_message = {'revoked'}, exc_module = 'celery.exceptions'},

@@ -13,7 +13,7 @@ local function openStore(keyQueues, prefix, queue, rule, time)
   local paused, maxInFlight, intervalUs, maxBytes, keyRulesText =
     string.match(rule or '', '^%d+ %d+ %d+ %d+ %d+ (%d) (%d+) (%d+) (%d+) (.*})')
   maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
-  -- A 0 after the JSON means that the queue is paused only for workers of 0.4.0 (`encodeTrafficRules`).
+  -- A 0 after the JSON means that the queue is not paused after all (`encodeTrafficRules`).
   keyQueues.isPaused = paused == '1' and string.byte(rule, -1) ~= 48
 
   -- The fields of the hash `state`:
@@ -29,10 +29,8 @@ local function openStore(keyQueues, prefix, queue, rule, time)
   -- - mergedSince: since when duplicates have been dispatched before other messages (`dispatch.lua`).
   -- - maxPriority: the maximum priority of the queue on RabbitMQ, as the caller of `park.lua` reported it.
   -- - keyed: how many messages were expected to have a key since the rules changed. `missingKey`: how many lacked it.
-  -- - checkedAt: the millisecond at which the groups of `exclusion-groups.lua` were last checked.
   local fields = {
     'sorting', 'limits', 'number', 'roundEnd', 'bytes', 'lined', 'merged', 'mergedSince', 'maxPriority', 'keyed', 'missingKey',
-    'checkedAt',
   }
   local state, stored = {}, call('HMGET', base .. 'state', unpack(fields))
   for at, name in ipairs(fields) do

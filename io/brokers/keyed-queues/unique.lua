@@ -77,19 +77,6 @@ local function openDeduplication(keyQueues, store, messages, roundRobin, exclusi
     if nextOwner then return settleGroup(nextOwner, groupOf(nextOwner) or {family = exclusion}) end
   end
 
-  -- A worker of 0.4.0 ends a group without updating its exclusion group. So a batch of exclusion groups is checked a
-  -- few times a second.
-  local EXCLUSION_CHECK_MS, EXCLUSION_BATCH_SIZE = 250, 50
-  local function checkExclusionGroups()
-    if now - state.checkedAt < EXCLUSION_CHECK_MS then return end
-    for _, exclusion in ipairs(call('ZRANGE', exclusions.groupsKey, 0, EXCLUSION_BATCH_SIZE - 1)) do
-      local head = exclusions.headOf(exclusion) or exclusion
-      state.checkedAt = now
-      call('ZADD', exclusions.groupsKey, digits(now), exclusion)
-      if call('HEXISTS', calls, head) == 0 then settleGroup(head, {family = exclusion}) end
-    end
-  end
-
   -- Gives the duplicates a new primary, after theirs has ended without an outcome.
   local function replacePrimary(group, former)
     if group.waiting then
@@ -323,7 +310,7 @@ local function openDeduplication(keyQueues, store, messages, roundRobin, exclusi
   return {
     SCHEDULED_MS = SCHEDULED_MS, callsKey = calls, timersKey = timers, endedKey = ended, outcomesKey = outcomes,
     setOf = setOf, groupOf = groupOf, exclusionGroupOf = exclusionGroupOf, settleGroup = settleGroup,
-    checkExclusionGroups = checkExclusionGroups, isPartOfReplacement = isPartOfReplacement,
+    isPartOfReplacement = isPartOfReplacement,
     isPrimaryBack = isPrimaryBack, recordLocation = recordLocation, admitCall = admitCall, recordClaim = recordClaim,
     recordLeftWorker = recordLeftWorker, leaveGroup = leaveGroup, textToRepark = textToRepark, endTimers = endTimers,
     addEnded = addEnded, nextMerged = nextMerged, readMerged = readMerged, recordDirectClaim = recordDirectClaim,

@@ -31,7 +31,7 @@ for at = 1, #flat, 2 do
   local queue, absentSeconds = flat[at], now - flat[at + 1]
   if not isPresent[queue] then
     expire(ARGV[1] .. queue, ORPHANED_SECONDS - absentSeconds)
-    -- Older workers set no expiry on a wake-up list.
+    -- A wake-up list that an early release stored has no expiry.
     redis.call('EXPIRE', ARGV[2] .. queue, ORPHANED_SECONDS - absentSeconds)
     local count = redis.call('LLEN', ARGV[1] .. queue)
     if count > 0 then orphans[#orphans + 1] = {queue, count, absentSeconds} end

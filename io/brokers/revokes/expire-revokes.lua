@@ -64,7 +64,7 @@ local function removeDiscarded(queue, beforeMs)
   end)
 end
 
--- No discard is recorded for a message that was purged, or that a worker of 0.4.0 has claimed.
+-- No discard is recorded for a message that was purged.
 local function removeOldMarks(queue)
   local marks = prefix .. 'REVOKE_MARKS_KEY' .. queue
   eachBefore(marks, math.min(cutoffOf(queue), nowMs - REVOKED_MS), function(id, markedMs)
@@ -132,6 +132,5 @@ if not newestMs then
   redis.call('DEL', cutoffs)
   return -1
 end
--- Workers of 0.4.0 shorten the key's TTL to three hours whenever they store a revoke.
 for _, key in ipairs({revoked, cutoffs}) do redis.call('PEXPIREAT', key, digits(newestMs + MAX_REVOKE_AGE_MS)) end
 return remaining <= 0 and 1 or 0

@@ -129,8 +129,8 @@ function explainTarget(spec: ScalingSpec): string | undefined {
   const { targetWait = '', taskTime } = timesOf(spec.target);
   if (taskTime === undefined)
     return (
-      'the average task duration is unknown, because no task of this pool has ended yet, or its workers predate ' +
-      'targetWait and do not report it. The pool is sized for one slot per task, as with tasksPerSlot 1'
+      'the average task duration is unknown, because no task of this pool has ended yet. ' +
+      'The pool is sized for one slot per task, as with tasksPerSlot 1'
     );
   const count = spec.tasksPerSlot === 1 ? '1 task' : `${spec.tasksPerSlot} tasks`;
   return (

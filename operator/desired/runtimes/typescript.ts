@@ -22,8 +22,7 @@ export function typescriptRuntime(
   return {
     user: { runAsUser: pool.spec.runAsUser ?? workerUser, runAsGroup: workerUser, fsGroup: workerUser },
     graceSeconds: inputs.drainSeconds + requeueGraceSeconds,
-    // Older worker images pass the readiness probe before their tasks are loaded. If loading fails, most exit within
-    // seconds.
+    // A rollout must not count a pod whose worker exits within seconds of its start.
     minReadySeconds: 10,
     folders: [],
     container: {

@@ -127,7 +127,7 @@ async function examine(
   return !isSameReport(before, watch.shown);
 }
 
-/** Older launchers stop renewing the lease while they finish their tasks. */
+/** The kubelet kills a terminating pod in any case, so its tasks are not reported. */
 function mayBeDrainingNormally(pod: Pod): boolean {
   return pod.metadata.deletionTimestamp !== undefined && stoppedContainerOf(pod) === undefined;
 }

@@ -1,5 +1,5 @@
 // Tracks in which pods of a WorkerPool a worker has come online, meaning that it has reported to the broker. Only those
-// pods count as ready, because Kubernetes reports the pods of older releases as ready as soon as their container runs.
+// pods count as ready, because Kubernetes may report a pod as ready although no worker runs in it.
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 
 interface ObservedPods {

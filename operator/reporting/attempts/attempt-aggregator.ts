@@ -181,7 +181,7 @@ export class AttemptAggregator {
     return [...workers.values()];
   }
 
-  /** Workers of earlier versions name no namespace, so it is found from their pod. */
+  /** Batches that early releases stored name no namespace, so it is found from their pod. */
   #namespaceOf({ namespace, worker }: AttemptEventBatch): string | undefined {
     const allowed = this.#allowed;
     if (namespace !== '') return allowed.includes(namespace) ? namespace : undefined;

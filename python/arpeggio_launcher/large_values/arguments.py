@@ -64,7 +64,7 @@ class LargeArguments:
 def retry_with_values(
     signature_of: Callable[..., Signature], task: Task, request: Context | None = None, *args: Any, **kwargs: Any
 ) -> Signature:
-    """A retry needs these headers also if the app gives its own. Workers of 0.3.0 must refuse it too."""
+    """A retry needs these headers also if the app gives its own. A plain Celery worker must refuse it too."""
     sig, request = signature_of(task, request, *args, **kwargs), request or task.request
     given = request.get(shared.GIVEN_VALUES_HEADER)
     if given:

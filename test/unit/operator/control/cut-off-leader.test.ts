@@ -30,7 +30,7 @@ describe("the leading operator's check of its fencing tokens in Redis", () => {
     'nothing has changed': ['Held', nothing],
     'another of its engines has taken them': ['Held', (store) => takeAll(store, 'leader')],
     'a successor has taken one': ['Taken', (store) => store.takeShard(255, 'successor')],
-    'a successor of release 0.6.0, which records no holder, has taken one': [
+    'one has changed without a record of its holder': [
       'Taken',
       (store) => store.revert({ ...store.snapshot(), fences: new Map(store.snapshot().fences).set(7, 2) }),
     ],
@@ -39,7 +39,7 @@ describe("the leading operator's check of its fencing tokens in Redis", () => {
       'Taken',
       (store) => (store.revert(), takeAll(store, 'successor')),
     ],
-    'Redis was flushed, and a successor of release 0.6.0 got the same numbers': [
+    'Redis was flushed, and has the same numbers without a record of their holder': [
       'Missing',
       (store) => store.revert({ ...store.snapshot(), taken: new Map() }),
     ],
