@@ -116,9 +116,11 @@ export class Client {
     await (await this.#transport?.catch(() => undefined))?.close();
   }
 
-  readonly #send: Sender = async ({ what, run }, id = randomUUID()) => {
+  readonly #send: Sender = async ({ what, run }, taskId) => {
+    const id = taskId ?? randomUUID();
+    const isIdChosen = taskId !== undefined;
     const trace = traceHeadersForCall('template' in what ? undefined : what.options.headers);
-    const sending = this.#open().then((transport) => transport.send({ id, what, run, trace }));
+    const sending = this.#open().then((transport) => transport.send({ id, isIdChosen, what, run, trace }));
     this.#pendingSends.add(sending);
     await sending.finally(() => this.#pendingSends.delete(sending));
     return new AsyncResult(id, this.#open, 'task' in what && isSingleTask(what) && what.options.ignoreResult === true);

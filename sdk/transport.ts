@@ -14,6 +14,8 @@ export interface TemplateUse {
 export interface Sending {
   /** The id of its result. */
   readonly id: string;
+  /** Whether the app has chosen the id, and so may have used it before. */
+  readonly isIdChosen?: boolean;
   readonly what: CanvasNode | TemplateUse;
   readonly run: RunOptions;
   /** The headers with the caller's trace context. */

@@ -2,6 +2,7 @@
 // (a run without a Workflow object), and can be named by `@latest` or by its Celery task id.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
+import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { stemOf } from '#core/resources/workflow/copy-of-run.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -11,6 +12,7 @@ import { listObjects } from '#io/kube/list.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { resources, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
+import { runNumberIn } from '#io/worker-driven-runs/run-names.ts';
 import { Unusable } from '../exit-code.ts';
 import { isSet, type Invocation } from './invocation.ts';
 import { readOperatorPresences, staleNamespacesOf } from './operator-presence.ts';
@@ -68,9 +70,7 @@ export async function findObject<T extends KubeObject>(call: Invocation, kind: K
   const { objects } = await listObjects<T>(client, { resource, namespace }, call.signal);
   const newest = sortOldestFirst(objects).at(-1);
   const found =
-    name === latest
-      ? ((await findNewerCanvasRun<T>(call, kind, newest)) ?? newest)
-      : objects.find((each) => hasCeleryTaskId(each, name));
+    name === latest ? ((await findNewerCanvasRun<T>(call, kind, newest)) ?? newest) : newestWithTaskId(objects, name);
   if (found !== undefined) return found;
   if (kind === 'workflow') throw await missingRunError(call, name, objects);
   throw new Unusable(notFoundMessage({ kind: resource.kind, name, namespace }, objects));
@@ -95,8 +95,10 @@ export async function findWorkflow(call: Invocation, name: string): Promise<Run>
 /**
  * Compares the annotation, because the name of a Workflow contains the task id of its canvas only if that is a UUID.
  */
-function hasCeleryTaskId({ metadata }: KubeObject, taskId: string): boolean {
-  return metadata.annotations?.['arpeggio.dev/celery-task-id'] === taskId;
+function newestWithTaskId<T extends KubeObject>(objects: readonly T[], taskId: string): T | undefined {
+  const numberOf = ({ metadata }: T): number => runNumberIn(metadata.name, taskId) ?? 0;
+  const runs = objects.filter(({ metadata }) => metadata.annotations?.[canvasAnnotations.taskId] === taskId);
+  return runs.toSorted((a, b) => numberOf(a) - numberOf(b)).at(-1);
 }
 
 async function findCanvas<T extends KubeObject>(call: Invocation, kind: Kind, word: string): Promise<T | undefined> {
@@ -108,7 +110,12 @@ async function findCanvas<T extends KubeObject>(call: Invocation, kind: Kind, wo
   });
   // A CanvasRun disappears from the data API only after its Workflow exists.
   const name = word.startsWith('canvas-') ? word : `canvas-${word}`;
-  return canvasRun ?? readObject<T>(client, resources.workflows, { namespace, name });
+  if (canvasRun !== undefined) return canvasRun;
+  const workflow = await readObject<T>(client, resources.workflows, { namespace, name });
+  // If the app may have used the id again, only a list shows the newest run.
+  return name !== word && workflow?.metadata.annotations?.[canvasAnnotations.sendId] !== undefined
+    ? undefined
+    : workflow;
 }
 
 /** Returns the newest CanvasRun, if it is newer than the given Workflow. */

@@ -7,6 +7,7 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
 import { CanvasRunNames } from '#io/canvas-runs/redis/run-names.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
+import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { readNamespaceUid } from '#operator/observed/namespace-uids.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { CombinedCanvasRunReader } from './canvas-run-reader.ts';
@@ -85,6 +86,13 @@ export class CanvasRunGateway {
     const [unreachable] = warnings;
     if (unreachable !== undefined) throw new ApiFailure('ServiceUnavailable', unreachable);
     return undefined;
+  }
+
+  /** The name of the newest run with a task id, which may be a Workflow, or gone. */
+  async newestNameOf(namespace: string, taskId: string): Promise<string> {
+    const locations = await this.locations(namespace, []);
+    const numbers = await Promise.all(locations.map(({ store }) => store.newestNumberOf(taskId)));
+    return workflowNameOf(taskId, Math.max(1, ...numbers));
   }
 
   /** Runs a query for run names on each store of a namespace. Skips stores that cannot be read. */

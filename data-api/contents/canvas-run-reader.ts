@@ -24,6 +24,9 @@ import {
   stateOfRecord,
 } from '#operator/worker-driven-runs/translate-record.ts';
 import { translateRecord, type ReadingContext } from '#operator/worker-driven-runs/translate-record.ts';
+import { readReuseLogs } from '#io/canvas-runs/reuse-log.ts';
+import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
+import { isSuperseded } from '#operator/canvas-intake/reused-ids.ts';
 import { titleInMessage } from '#operator/canvas-intake/read-canvas.ts';
 
 export interface CanvasRunSources extends ReadingContext {
@@ -72,6 +75,14 @@ export class CombinedCanvasRunReader implements CanvasRunReader {
     const { store } = this.#sources;
     const [{ Live, Succeeded }, counts] = await Promise.all([store.records.sizes(), store.counts()]);
     return { ...counts, Live: counts.Live + Live, Succeeded: counts.Succeeded + Succeeded };
+  }
+
+  /** The number of the newest run with a task id. */
+  async newestNumberOf(taskId: string): Promise<number> {
+    const { results } = this.#sources;
+    const [log] = await readReuseLogs(results, [taskId]);
+    const first = log && (await this.read(workflowNameOf(taskId)));
+    return first !== undefined && !(await isSuperseded(first, results)) ? 1 : (log?.runs[0]?.number ?? 1);
   }
 
   async read(name: string): Promise<StoredCanvasRun | undefined> {

@@ -21,7 +21,6 @@ import { withQueueBlockers } from '#core/why/runs/worker-driven-blockers.ts';
 import { canvasRunsWithCosts } from '#io/cost/with-costs.ts';
 import type { RunListQuery } from '#io/canvas-runs/run-queries.ts';
 import { withMutableSpecOnly } from '#io/canvas-runs/canvas-run-codec.ts';
-import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { sentCanvasOf } from '#operator/canvas-intake/canvas-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
@@ -55,9 +54,9 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
   readonly verbs = ['get', 'list', 'patch'] as const;
   readonly schema = toOpenApiSchema(canvasRunSchema);
   readonly columns = canvasRunColumns;
-  readonly #gateway: Pick<CanvasRunGateway, 'locations' | 'find'>;
+  readonly #gateway: Pick<CanvasRunGateway, 'locations' | 'find' | 'newestNameOf'>;
 
-  constructor(gateway: Pick<CanvasRunGateway, 'locations' | 'find'>) {
+  constructor(gateway: Pick<CanvasRunGateway, 'locations' | 'find' | 'newestNameOf'>) {
     this.#gateway = gateway;
   }
 
@@ -122,10 +121,11 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
     return { items: items.filter(isWanted).map(abridgeCanvasRun), warnings };
   }
 
-  /** The id under which the client sent the canvas is accepted as its name. */
+  /** The id under which the client sent the canvas is accepted as the name of its newest run. */
   async #find({ namespace, name }: ObjectRef) {
     const named = name.startsWith('canvas-') ? await this.#gateway.find({ namespace, name }) : undefined;
-    const found = named ?? (await this.#gateway.find({ namespace, name: workflowNameOf(name) }));
+    const found =
+      named ?? (await this.#gateway.find({ namespace, name: await this.#gateway.newestNameOf(namespace, name) }));
     if (found === undefined) return undefined;
     const [run = found.run] = await canvasRunsWithCosts(found.costs, [found.run]);
     return { store: found.store, shown: toCanvasRun(found, run) };

@@ -13,6 +13,8 @@ export interface WaitingMessage {
   readonly oversizedId?: string;
   /** Set if the client has revoked this canvas, so that it must not start. */
   readonly isRevoked?: boolean;
+  /** Whether the broker has delivered it before. Absent if the broker does not know. */
+  readonly isRedelivered?: boolean;
   /** Removes the message, if it is still there. */
   remove(): Promise<void>;
   /** Moves the message to the queue's dead letters, because nobody can read it. */

@@ -106,6 +106,8 @@ export interface CanvasRunPoll {
  */
 export interface CanvasRunStore extends CanvasRunReader {
   readonly records: RecordStore;
+  /** Whether the name is among the recent ones, with which no run can be added. */
+  isRecentName(name: string): Promise<boolean>;
   /** The legacy worker-driven runs of 0.4.0. Absent in a store that no released version has written. */
   readonly released?: LegacyRunStore;
   /** Distinguishes the stores of two namespaces that have had the same name. */

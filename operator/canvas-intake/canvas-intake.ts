@@ -40,8 +40,11 @@ export class CanvasIntake {
   readonly #memory = {
     storedNames: new Set<string>(),
     createAttempts: new Set<string>(),
+    storeAttempts: new Set<string>(),
     recordedWarnings: new Set<string>(),
   };
+  /** The queues whose oldest messages an earlier leader cannot have read, because this one has taken those. */
+  readonly #caughtUp = new Set<string>();
   readonly #childSearches = new Map<string, ChildCanvasSearch>();
   readonly #reachedLimits = new Map<string, CanvasLimitReason>();
   readonly #blockedUntilMs = new Map<string, number>();
@@ -70,7 +73,8 @@ export class CanvasIntake {
   /** Drops the state of a queue from which canvases are no longer taken. */
   forget(key: string): void {
     this.#childSearches.get(key)?.close();
-    for (const each of [this.#childSearches, this.#reachedLimits, this.#blockedUntilMs]) each.delete(key);
+    for (const each of [this.#childSearches, this.#reachedLimits, this.#blockedUntilMs, this.#caughtUp])
+      each.delete(key);
     this.#deps.canvasQueueLimits.set(key, undefined);
     this.#deps.canvasBursts.forget(key);
   }
@@ -95,6 +99,7 @@ export class CanvasIntake {
     const [key, batchSize] = [keyOf(queue), maxBatchSize(queue, capacity)];
     const waiting = await this.#readOldest(pass, batchSize);
     const taken = await this.#take(waiting, pass, capacity);
+    this.#noteCatchingUp(key, taken, batchSize);
     // Reading now waits for runs: a signal, for example, is deferred until its run has started.
     if (taken.includes('EngineFull') || taken.includes('Deferred')) this.#deps.canvasBursts.release(key);
     if (taken.includes('EngineFull')) {
@@ -108,6 +113,11 @@ export class CanvasIntake {
     if (waiting.length === 0) return this.#awaitMessage(pass, capacity);
     if (taken.includes('Deferred')) return { requeueAfterMs: pollIntervalMs };
     return { requeueAfterMs: createsWorkflows(queue, capacity) ? 0 : delayAfterBatchMs(waiting.length) };
+  }
+
+  #noteCatchingUp(key: string, taken: readonly TakeOutcome[], batchSize: number): void {
+    if (taken.length < batchSize && taken.every((each) => each === 'Stored' || each === 'Rejected'))
+      this.#caughtUp.add(key);
   }
 
   async #readOldest({ queue, ports }: IntakePass, batchSize: number): Promise<readonly WaitingMessage[]> {
@@ -167,6 +177,7 @@ export class CanvasIntake {
         ...ports,
         ...this.#memory,
         remaining,
+        isCaughtUp: this.#caughtUp.has(keyOf(queue)),
         deps: this.#deps,
       });
     } finally {

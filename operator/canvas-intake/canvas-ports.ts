@@ -15,7 +15,7 @@ export interface CanvasPorts {
   readonly reader: CanvasReader;
   readonly taskOptions: DeclaredTaskOptions;
   readonly inquiries: RoutingProbes;
-  readonly results: Pick<ResultStore, 'read' | 'store' | 'preview'>;
+  readonly results: Pick<ResultStore, 'read' | 'store' | 'preview' | 'forget'>;
 }
 
 /** Opens the ports of each connection once, and closes those of connections that are no longer open. */

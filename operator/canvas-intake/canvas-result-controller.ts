@@ -12,7 +12,6 @@ import { knownStatusOf, isTrimmed, type CachedWorkflow } from '#core/resources/t
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
-import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import type { Controller, Requeue } from '../control/controller.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { withOutlinedSpec, planWorkflow } from '../controllers/workflow/workflow-plan.ts';
@@ -21,6 +20,7 @@ import { isLive, keptSettingsOf } from '../controllers/workflow/workflow-setting
 import type { CanvasPorts, CanvasPortsRegistry } from './canvas-ports.ts';
 import { ignoresResult, resultExpiryOf, sentCanvasOf, type SentCanvas } from './canvas-workflow.ts';
 import { failClientIdsOfWorkflow } from './fail-client-ids.ts';
+import { isSuperseded } from './reused-ids.ts';
 import type { RevokedCanvases } from './revoked-canvases.ts';
 
 /** An outcome older than this is never stored. Celery keeps results for a day. */
@@ -153,7 +153,8 @@ export class CanvasResultController implements Controller {
     const isStored = mayBeOverwritten ? (await results.read([id]))[0] === text : this.#lastStored.get(key) === digest;
     const keepsEndsFrom = firstEndToKeep(workflow, mayBeOverwritten);
     const expiresSeconds = isLive(workflow) ? undefined : runOutcomeTtlSeconds(text, resultExpiryOf(workflow));
-    if (!isStored) await results.store([{ id, text, isForWorkers: true, keepsEndsFrom, expiresSeconds }]);
+    if (!isStored && !(await isSuperseded(workflow, results)))
+      await results.store([{ id, text, isForWorkers: true, keepsEndsFrom, expiresSeconds }]);
     this.#lastStored.set(key, digest);
     return mayBeOverwritten ? { requeueAfterMs: pollIntervalMs } : undefined;
   }
@@ -173,7 +174,8 @@ export class CanvasResultController implements Controller {
 
   async #cancelIfRevoked(workflow: CachedWorkflow, { taskId }: SentCanvas): Promise<void> {
     const { client, revoked, canvasRuns } = this.#deps;
-    if (!revoked.has(taskId) || !isLive(workflow) || keptSettingsOf(workflow).cancel) return;
+    const createdAtMs = Date.parse(workflow.metadata.creationTimestamp);
+    if (!revoked.has(taskId, createdAtMs) || !isLive(workflow) || keptSettingsOf(workflow).cancel) return;
     if (isStoredCanvasRun(workflow)) await canvasRuns.patchSpec(workflow, { cancel: true });
     else await patchSpec(client, resources.workflows, workflow, { cancel: true });
   }
@@ -272,15 +274,4 @@ function isNewCanvasRun(workflow: CachedWorkflow): boolean {
  */
 function isResultIgnored(workflow: CachedWorkflow): boolean {
   return ignoresResult(workflow) && (isLive(workflow) || workflow.status?.state === 'Succeeded');
-}
-
-/** The keys of the Workflows that were made for these ids. */
-export function keysOfCanvases(
-  deps: Pick<ControllerDeps, 'reflectors' | 'canvasRuns'>,
-  namespace: string,
-  ids: readonly string[],
-): readonly string[] {
-  return ids
-    .map((id) => `${namespace}/${workflowNameOf(id)}`)
-    .filter((key) => deps.canvasRuns.workflowAt(key) !== undefined);
 }

@@ -6,7 +6,7 @@ import { queuesOf } from '../observed/task-queues.ts';
 import type { ControllerDeps, ControllerSetup } from '../controllers/controller-deps.ts';
 import { isLive } from '../controllers/workflow/workflow-settings.ts';
 import { CanvasPortsRegistry } from './canvas-ports.ts';
-import { CanvasResultController, keysOfCanvases } from './canvas-result-controller.ts';
+import { CanvasResultController } from './canvas-result-controller.ts';
 import { sentCanvasOf } from './canvas-workflow.ts';
 import { RevokedCanvases } from './revoked-canvases.ts';
 
@@ -16,8 +16,9 @@ export function createCanvasResultController(deps: ControllerDeps): ControllerSe
   const { taskQueues, workflows } = reflectors;
   const ports = new CanvasPortsRegistry(connections, deps.ports.resultsOn);
   let running: RunningController | undefined;
-  const revoked = new RevokedCanvases(deps, (namespace, ids) => {
-    for (const key of keysOfCanvases(deps, namespace, ids)) {
+  const revoked = new RevokedCanvases(deps, (namespace, names) => {
+    for (const key of names.map((name) => `${namespace}/${name}`)) {
+      if (canvasRuns.workflowAt(key) === undefined) continue;
       controller.markRevoked(key);
       running?.enqueue(key);
     }

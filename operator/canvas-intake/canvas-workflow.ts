@@ -5,6 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
+import { encodeSendId, type SendId } from '#core/from-celery/reused-id.ts';
 import { stampsAnnotation, type Translation } from '#core/from-celery/translate-canvas.ts';
 import { canvasAnnotations as annotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
@@ -14,7 +15,7 @@ import { ignoredResultsIn } from '#core/worker-driven-runs/step-claim.ts';
 import { titleAnnotationOf, titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, resources } from '#io/kube/resource.ts';
-import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
+import { runNumberIn, workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 
 /**
  * Maximum length of the stamps annotation, since all annotations of an object share 256 KiB. Tasks still get longer
@@ -32,7 +33,7 @@ export interface SentCanvas {
 /** Returns undefined for a Workflow that a user applied, whatever its annotations say. */
 export function sentCanvasOf({ metadata }: KubeObject): SentCanvas | undefined {
   const { [annotations.taskId]: taskId, [annotations.queue]: queue } = metadata.annotations ?? {};
-  if (taskId === undefined || queue === undefined || metadata.name !== workflowNameOf(taskId)) return undefined;
+  if (taskId === undefined || queue === undefined || runNumberIn(metadata.name, taskId) === undefined) return undefined;
   return { taskId, queue };
 }
 
@@ -62,6 +63,10 @@ export function asChildCanvas(workflow: KubeObject): KubeObject {
   };
 }
 
+export function withName(workflow: KubeObject, name: string): KubeObject {
+  return { ...workflow, metadata: { ...workflow.metadata, name } };
+}
+
 /** How long the client's app keeps results. Undefined if the message did not say. */
 export function resultExpiryOf({ metadata }: KubeObject): ResultExpiry | undefined {
   return decodeResultExpiry(metadata.annotations?.[annotations.resultExpires]);
@@ -78,7 +83,12 @@ export function largeBytesOf({ metadata }: KubeObject): number {
 /** Builds the Workflow of a canvas, in the namespace of its TaskQueue. */
 export function buildWorkflow(
   { id: taskId, headers, ignoreResult }: Pick<TaskMessage, 'id' | 'headers' | 'ignoreResult'>,
-  { spec, stamps, bytes }: Pick<Translation, 'spec' | 'stamps'> & { readonly bytes: number },
+  {
+    spec,
+    stamps,
+    bytes,
+    send,
+  }: Pick<Translation, 'spec' | 'stamps'> & { readonly bytes: number; readonly send?: SendId | undefined },
   queue: TaskQueue,
 ): KubeObject {
   // Baggage is left out of the annotations. The tasks get it with the client's other headers.
@@ -94,6 +104,7 @@ export function buildWorkflow(
       annotations: {
         [annotations.taskId]: taskId,
         [annotations.queue]: queue.metadata.name,
+        ...(send === undefined ? {} : { [annotations.sendId]: encodeSendId(send) }),
         ...(ignoreResult === true ? { [annotations.ignoresResult]: 'true' } : {}),
         ...(decodeResultExpiry(expiry) === undefined ? {} : { [annotations.resultExpires]: expiry }),
         ...(bytes < limits.largeCanvasBytes ? {} : { [annotations.largeBytes]: String(bytes) }),

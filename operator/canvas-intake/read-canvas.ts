@@ -18,6 +18,7 @@ import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts'
 import { hidesArguments, redactHiddenSteps } from '#core/from-celery/spec/hidden-arguments.ts';
 import { idsInCanvas, type IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
 import { canvasError, classifyCanvasMessage, type CanvasVerdict } from '#core/from-celery/classify-canvas-message.ts';
+import type { SendId } from '#core/from-celery/reused-id.ts';
 import type { SignalCall } from '#core/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
@@ -31,6 +32,7 @@ import { packCanvas, referenceTo, salted } from '#io/compression/packed-canvas.t
 import type { KubeObject } from '#io/kube/object.ts';
 import { buildWorkflow } from './canvas-workflow.ts';
 import { CeleryQueues } from './celery-queues.ts';
+import { sendIdOf } from './reused-ids.ts';
 import { withCaller } from './template-caller.ts';
 
 /** Messages longer than this are parsed in a thread. A shorter one takes about as long as starting the thread. */
@@ -40,13 +42,15 @@ const longMessageLength = 512 * 1024;
 export type ParsedCanvas =
   | AcceptedCanvas
   | { readonly is: 'Signal'; readonly id: string; readonly call: SignalCall }
-  | { readonly is: 'End'; readonly id: string; readonly end: CanvasRejection }
+  | { readonly is: 'End'; readonly id: string; readonly end: CanvasRejection; readonly send?: SendId | undefined }
   | { readonly is: 'Unreadable'; readonly error: DecodeError };
 
 export interface AcceptedCanvas {
   readonly is: 'Workflow';
   readonly id: string;
   readonly wanted: KubeObject;
+  /** Present if the app may send another canvas with this id. A template starts only once for each id. */
+  readonly send?: SendId | undefined;
   /**
    * The packed canvas, if it is offloaded because it has hidden arguments or does not fit in the Workflow.
    * `planWorkflow` then needs it.
@@ -135,6 +139,12 @@ export function sendersOfMessage(text: string, onSkipped: () => void = () => und
   return message?.ok === true ? sendersOf(message.value) : [];
 }
 
+/** For a message that is short enough to parse at once. */
+export function sendIdInMessage(text: string): SendId | undefined {
+  const message = decodeTaskMessage(text, inflate);
+  return message.ok ? sendIdOf(message.value, text) : undefined;
+}
+
 const noIds: IdsInCanvas = { ids: [], queues: [] };
 
 /** How long the client of a canvas keeps results, if the message's headers say so. The body is not parsed. */
@@ -160,14 +170,16 @@ function inflate(type: string, body: string): string | undefined {
 function readDecoded(message: Result<TaskMessage, DecodeError>, text: string, facts: CanvasParseContext): ParsedCanvas {
   if (!message.ok) return { is: 'Unreadable', error: message.error };
   const { id, argsText } = message.value;
+  const send = sendIdOf(message.value, text);
+  const sent = send === undefined ? { id } : { id, send };
   try {
     const read =
-      argsText.length > limits.sentCanvasBytes ? tooLongFailure : translateMessage(message.value, text, facts);
+      argsText.length > limits.sentCanvasBytes ? tooLongFailure : translateMessage(message.value, text, facts, send);
     if ('verdict' in read && read.verdict === 'Signal') return { is: 'Signal', id, call: read.call };
-    return 'wanted' in read ? { is: 'Workflow', id, ...read } : { is: 'End', id, end: read };
+    return 'wanted' in read ? { is: 'Workflow', ...sent, ...read } : { is: 'End', ...sent, end: read };
   } catch (error) {
     const why = error instanceof RangeError ? 'it is nested too deeply or too large' : String(error);
-    return { is: 'End', id, end: canvasFailure(`the canvas cannot be read: ${why}`) };
+    return { is: 'End', ...sent, end: canvasFailure(`the canvas cannot be read: ${why}`) };
   }
 }
 
@@ -175,6 +187,7 @@ function translateMessage(
   message: TaskMessage,
   text: string,
   { queue, queues: all, declared, ...context }: CanvasParseContext,
+  send: SendId | undefined,
 ) {
   const queues = new CeleryQueues(all);
   const tasks = new Set<string>();
@@ -196,7 +209,7 @@ function translateMessage(
   const embedded = embedCanvas(judged);
   if ('status' in embedded) return embedded;
   const { spec, bytes, ...offloading } = embedded;
-  const wanted = buildWorkflow(message, { ...judged.translation, spec, bytes }, queue);
+  const wanted = buildWorkflow(message, { ...judged.translation, spec, bytes, send }, queue);
   const reading = { wanted, warnings: judged.translation.warnings, tasks: [...tasks], ...offloading };
   if (!isSmallCanvas(judged.canvas, spec, text.length)) return reading;
   const sent = { message: text, bytes: message.argsText.length, ignoredResults: ignoredResultsIn(message.headers) };
@@ -224,9 +237,10 @@ export function rejectOversized(id: string, by: 'Length' | 'Memory' = 'Length'):
   return { is: 'Unreadable', error: { code: 'TooLarge', message: 'the message is too large, and has no id' } };
 }
 
-export function revokedCanvas(id: string): ParsedCanvas {
-  return { is: 'End', id, end: { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } };
-}
+export const revokedOutcome: CanvasRejection = {
+  status: 'REVOKED',
+  exception: celeryException('TaskRevokedError', 'revoked'),
+};
 
 export function canvasFailure(sentence: string): CanvasRejection {
   return { status: 'FAILURE', exception: canvasError(sentence) };

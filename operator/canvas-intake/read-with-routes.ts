@@ -12,7 +12,7 @@ import { appOf, celeryPoolsOn, currentPodsOf, poolAppsOn } from '../observed/poo
 import { queuesOf } from '../observed/task-queues.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
-import { rejectOversized, revokedCanvas, type ParsedCanvas, type AcceptedCanvas } from './read-canvas.ts';
+import { rejectOversized, revokedOutcome, type ParsedCanvas, type AcceptedCanvas } from './read-canvas.ts';
 import { workerReplyTimeoutMs } from './declared-task-options.ts';
 
 interface ReadContext {
@@ -51,7 +51,8 @@ async function readOrWait(
 }
 
 function asRevoked(reading: ParsedCanvas): ParsedCanvas {
-  return reading.is === 'Workflow' || reading.is === 'Signal' ? revokedCanvas(reading.id) : reading;
+  if (reading.is === 'Workflow') return { is: 'End', id: reading.id, send: reading.send, end: revokedOutcome };
+  return reading.is === 'Signal' ? { is: 'End', id: reading.id, end: revokedOutcome } : reading;
 }
 
 interface MissingRoutes {

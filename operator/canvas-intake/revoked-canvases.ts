@@ -1,27 +1,30 @@
 // Subscribes to the revoke commands that Celery clients broadcast, and remembers the revoked ids. A revoked canvas that
 // still waits is withdrawn from its queue immediately, and the listener cancels one that is running.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { celeryException, encodeException } from '#core/celery/results/exception.ts';
+import { encodeException } from '#core/celery/results/exception.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { readReuseLogs } from '#io/canvas-runs/reuse-log.ts';
+import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { wireNameOf, usableQueuesOf } from '../observed/task-queues.ts';
-import type { Revoke } from '../engine/client-ids/revoked-ids.ts';
+import { revokeTtlMs, type Revoke } from '../engine/client-ids/revoked-ids.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { failClientIdsOfMessage } from './fail-client-ids.ts';
+import { revokedOutcome } from './read-canvas.ts';
 
 /** The maximum number of remembered ids. Celery's workers have this limit too. */
 const maxRevokedIds = 50_000;
 
-const revokedOutcome = { status: 'REVOKED', exception: celeryException('TaskRevokedError', 'revoked') } as const;
-
 type Deps = Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'log' | 'engines' | 'nowMs'>;
-type Listener = (namespace: string, ids: readonly string[]) => void;
+/** Gets the names that the runs of revoked ids have, if they exist. */
+type Listener = (namespace: string, names: readonly string[]) => void;
 
 /** The task ids that Celery clients have recently revoked. */
 export class RevokedCanvases {
   readonly #deps: Deps;
   readonly #listener: Listener;
-  readonly #ids = new Set<string>();
+  /** When each id was revoked. */
+  readonly #ids = new Map<string, number>();
   readonly #subscribed = new WeakSet<CanvasPorts>();
 
   constructor(deps: Deps, listener: Listener) {
@@ -29,8 +32,10 @@ export class RevokedCanvases {
     this.#listener = listener;
   }
 
-  has(taskId: string): boolean {
-    return this.#ids.has(taskId);
+  /** Whether a revoke of the id applies to a run that was created at this time. */
+  has(taskId: string, createdAtMs: number): boolean {
+    const revokedAtMs = this.#ids.get(taskId);
+    return revokedAtMs !== undefined && !(createdAtMs - revokedAtMs > revokeTtlMs);
   }
 
   /** Subscribes to revokes on a connection until its ports are closed. Idempotent. */
@@ -48,7 +53,11 @@ export class RevokedCanvases {
       this.#withdraw(ports, new Set(ids)).catch(
         warn('could not remove a revoked canvas from its queue; it may still be waiting there'),
       );
-      this.#listener(ref.namespace, ids);
+      this.#listener(
+        ref.namespace,
+        ids.map((id) => workflowNameOf(id)),
+      );
+      this.#cancelLaterRuns(ports, ids).catch(warn('could not look up the later runs of a revoked id; they may go on'));
     };
     const onEarlierRevokes = (ids: readonly string[]): void =>
       onRevoked(ids, { atMs: 0, heardAtMs: this.#deps.nowMs(), terminates: false });
@@ -70,11 +79,18 @@ export class RevokedCanvases {
   }
 
   #remember(ids: readonly string[]): void {
-    for (const id of ids) this.#ids.add(id);
-    for (const id of this.#ids) {
+    for (const id of ids) this.#ids.set(id, this.#deps.nowMs());
+    for (const id of this.#ids.keys()) {
       if (this.#ids.size <= maxRevokedIds) break;
       this.#ids.delete(id);
     }
+  }
+
+  async #cancelLaterRuns({ connection: { ref }, results }: CanvasPorts, ids: readonly string[]): Promise<void> {
+    const logs = await readReuseLogs(results, ids);
+    const names = ids.flatMap((id, at) => logs[at]?.runs.map(({ number }) => workflowNameOf(id, number)) ?? []);
+    this.#listener(ref.namespace, names);
+    for (const name of names) await this.#deps.canvasRuns.recordsOf(ref)?.request(name, 'Cancel');
   }
 
   async #withdraw(ports: CanvasPorts, ids: ReadonlySet<string>): Promise<void> {

@@ -21,7 +21,7 @@ import { connectionKeyOf, type ConnectionRef } from '../connections/connection-s
 import { withSpec, withStatus } from './run-updates.ts';
 import { ConnectionRuns } from './connection-runs.ts';
 import type { LiveCanvasRuns } from './live-canvas-runs.ts';
-import { newRunOf, type NewRun } from './new-run.ts';
+import { newRunOf, type AddOutcome, type NewRun } from './new-run.ts';
 import type { CanvasRunOptions } from './canvas-run-options.ts';
 import { connectionTagIn, connectionTagOf } from './canvas-run-uid.ts';
 
@@ -87,11 +87,17 @@ export class CanvasRunRegistry {
   }
 
   /** Whether a run with this name, live or ended, was sent to this queue. Rejects when the store fails. */
-  async hasRunNamed({ metadata: { namespace }, spec }: TaskQueue, name: string): Promise<boolean> {
-    const { store } = this.#connect({ namespace, name: spec.connection }).liveRuns;
-    if (store === undefined) throw new Error(`connection ${spec.connection} is not open`);
+  async hasRunNamed(queue: TaskQueue, name: string): Promise<boolean> {
+    const store = this.storeOf(queue);
     const [[record], run] = await Promise.all([store.records.read([name]), store.read(name)]);
     return (record ?? run) !== undefined;
+  }
+
+  /** The store of the runs that were sent to this queue. Throws while its connection is not open. */
+  storeOf({ metadata: { namespace }, spec }: TaskQueue): CanvasRunStore {
+    const { store } = this.#connect({ namespace, name: spec.connection }).liveRuns;
+    if (store === undefined) throw new Error(`connection ${spec.connection} is not open`);
+    return store;
   }
 
   /** The records of a connection's worker-driven runs. Undefined while the connection is not open. */
@@ -155,22 +161,18 @@ export class CanvasRunRegistry {
     return () => this.#loadListeners.delete(listener);
   }
 
-  /**
-   * Stores the run of a canvas, unless one with its name was stored before. Returns false if the run needs the engine
-   * and the engine is full. Rejects when the store fails.
-   */
-  async add(queue: TaskQueue, added: NewRun): Promise<boolean> {
+  /** Stores the run of a canvas. Rejects when the store fails. */
+  async add(queue: TaskQueue, added: NewRun): Promise<AddOutcome> {
     const { wanted, offloadedCanvas, small, isEngineFull = false } = added;
     const { namespace = '', name } = wanted.metadata;
     const connectionRuns = this.#connect({ namespace, name: queue.spec.connection });
     const run = newRunOf(added, queue.spec, { uid: connectionRuns.newUid(), nowMs: this.#options.nowMs() });
-    const addToEngine = (): Promise<boolean> =>
-      connectionRuns.liveRuns.change(name, () => ({ is: 'Add', run, offloadedCanvas }));
+    const addToEngine = async (): Promise<AddOutcome> =>
+      (await connectionRuns.liveRuns.change(name, () => ({ is: 'Add', run, offloadedCanvas }))) ? 'Added' : 'NameTaken';
     const canvas =
       small && run.objectless.isWanted !== true ? { queue, run, small, isEngineFull, addToEngine } : undefined;
-    if (canvas !== undefined && (await connectionRuns.starter?.start(canvas)) === true) return true;
-    if (!isEngineFull) await addToEngine();
-    return !isEngineFull;
+    const started = canvas && (await connectionRuns.starter?.start(canvas));
+    return started ?? (isEngineFull ? 'EngineFull' : addToEngine());
   }
 
   /** Like `patchStatus` for an object: throws `Conflict` if the run has changed since it was read. */

@@ -9,6 +9,9 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { SmallCanvas } from '../canvas-intake/read-canvas.ts';
 
+/** `NameTaken`: another run has or recently had the name. `EngineFull`: the run needs the engine, which is full. */
+export type AddOutcome = 'Added' | 'NameTaken' | 'EngineFull';
+
 export interface NewRun {
   /** The Workflow that the run would have. */
   readonly wanted: KubeObject;

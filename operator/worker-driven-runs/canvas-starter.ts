@@ -17,9 +17,10 @@ import type { WorkerDrivenQueue } from '#core/worker-driven-runs/direct-rule.ts'
 import { nativeRunOf } from '#core/worker-driven-runs/native-messages.ts';
 import type { RecordMeta } from '#core/worker-driven-runs/run-record.ts';
 import type { OutboxEntry } from '#io/brokers/outbox-entry.ts';
-import type { BacklogEntry, NewRecord } from '#io/worker-driven-runs/record-store.ts';
+import type { AddVerdict, BacklogEntry, NewRecord } from '#io/worker-driven-runs/record-store.ts';
 import { ignoresResult } from '../canvas-intake/canvas-workflow.ts';
 import type { SmallCanvas } from '../canvas-intake/read-canvas.ts';
+import type { AddOutcome } from '../canvas-runs/new-run.ts';
 import { NamespaceRoutes, type RouteToQueue } from '../controllers/workflow/workflow-router.ts';
 import { settingsOf } from '../controllers/workflow/workflow-settings.ts';
 import { usableQueuesOf } from '../observed/task-queues.ts';
@@ -34,8 +35,13 @@ export interface QueuedCanvas {
   readonly small: SmallCanvas;
   readonly isEngineFull: boolean;
   /** Gives the run to the engine. */
-  readonly addToEngine: () => Promise<unknown>;
+  readonly addToEngine: () => Promise<AddOutcome>;
 }
+
+/** Undefined if the caller must give the canvas to the engine. */
+type StartOutcome = AddOutcome | undefined;
+
+const outcomes: Record<AddVerdict, StartOutcome> = { Added: 'Added', Taken: 'NameTaken', Refused: undefined };
 
 interface Routes {
   readonly table: NamespaceRoutes;
@@ -59,10 +65,7 @@ export class CanvasStarter {
     this.#routes = undefined;
   }
 
-  /**
-   * Resolves to whether the canvas is stored, now or by an earlier call. If not, the caller must give it to the engine.
-   */
-  async start(canvas: QueuedCanvas): Promise<boolean> {
+  async start(canvas: QueuedCanvas): Promise<StartOutcome> {
     const { queue, run, small } = canvas;
     const spec = run.spec as WorkflowSpec;
     const { driven } = this.#currentRoutes();
@@ -76,7 +79,7 @@ export class CanvasStarter {
     return driver?.driver === 'Workers' ? this.#startOnWorkers(canvas, driver) : this.#admitOrDefer(canvas);
   }
 
-  async #startOnWorkers(canvas: QueuedCanvas, driver: Extract<Driver, { driver: 'Workers' }>): Promise<boolean> {
+  async #startOnWorkers(canvas: QueuedCanvas, driver: Extract<Driver, { driver: 'Workers' }>): Promise<StartOutcome> {
     const { run, small } = canvas;
     const { connection, engine, store } = this.#audit.scope;
     const { uid } = run.metadata;
@@ -93,7 +96,7 @@ export class CanvasStarter {
     });
     const reusedIds = meta.steps.flatMap(({ id }) => id ?? []);
     const verdict = await store.records.add({ ...recordOf(canvas, meta), reusedIds, chords });
-    if (verdict !== 'Added') return verdict === 'Taken';
+    if (verdict !== 'Added') return outcomes[verdict];
     this.#audit.recordAdded(run);
     const publishing = (driver.stages[0]?.tasks ?? []).flatMap(({ task }, at) => {
       const draft = drafts[at];
@@ -104,24 +107,22 @@ export class CanvasStarter {
       return this.#publish(draft.queue, { destination, message: encodeTaskMessage(draft) });
     });
     await Promise.all(publishing);
-    return true;
+    return 'Added';
   }
 
   /** A canvas for which the engine has no capacity waits in Redis, so that it does not block those behind it. */
-  async #admitOrDefer(canvas: QueuedCanvas): Promise<boolean> {
+  async #admitOrDefer(canvas: QueuedCanvas): Promise<StartOutcome> {
     const { run, isEngineFull, addToEngine } = canvas;
     const { scope, capacity, blockedQueues } = this.#audit;
     const [{ name }, nowMs] = [run.metadata, scope.engine.storeNowMs()];
     const backlog = this.#backlogEntryOf(canvas, nowMs);
-    if (backlog === undefined) return false;
-    if (!blockedQueues.has(backlog.queue) && capacity.admit(backlog, nowMs, isEngineFull)) {
-      await addToEngine().finally(() => capacity.arrived(name));
-      return true;
-    }
+    if (backlog === undefined) return undefined;
+    if (!blockedQueues.has(backlog.queue) && capacity.admit(backlog, nowMs, isEngineFull))
+      return addToEngine().finally(() => capacity.arrived(name));
     const verdict = await scope.store.records.add({ ...recordOf(canvas, { steps: [] }), backlog });
     if (verdict === 'Added') this.#audit.recordAdded(run);
     if (verdict === 'Added' && backlog.dueAtMs <= nowMs) blockedQueues.add(backlog.queue);
-    return verdict !== 'Refused';
+    return outcomes[verdict];
   }
 
   /** Undefined if the canvas cannot wait as a record: the engine has to count it, or to find the home of its tasks. */

@@ -23,6 +23,8 @@ import { statusOfStored, type StoredWithPlan } from '#core/worker-driven-runs/st
 import { observeResult } from '#core/workflow/decide/observe-result.ts';
 import { isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
+import { runNumberIn } from '#io/worker-driven-runs/run-names.ts';
+import { withName } from '../canvas-intake/canvas-workflow.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { readCanvas } from '../canvas-intake/read-canvas.ts';
 import { sentPlanOf } from '../controllers/workflow/workflow-plan.ts';
@@ -54,9 +56,10 @@ export function translateRecord(record: RunRecord, context: ReadingContext): Tra
   const queue = queues.find(({ metadata }) => metadata.name === record.taskQueue) ?? deletedQueue(record, ref);
   // The canvas has begun, so the `expires` of its message no longer counts.
   const reading = readCanvas(message, { queue, queues, declared, nowMs: 0, servesHighestFirst });
-  if (reading.is !== 'Workflow' || reading.small === undefined || reading.wanted.metadata.name !== name)
+  if (reading.is !== 'Workflow' || reading.small === undefined || runNumberIn(name, reading.id) === undefined)
     return undefined;
-  const { wanted, warnings, offloadedCanvas, small } = reading;
+  const { warnings, offloadedCanvas, small } = reading;
+  const wanted = withName(reading.wanted, name);
   const run = { wanted, warnings, offloadedCanvas, bytes: message.length, isWanted: false, isOwed };
   const workflow = newRunOf(run, queue.spec, { uid, nowMs });
   const plan = sentPlanOf(workflow, small.canvas);

@@ -25,6 +25,8 @@ from .unread import UnreadWatch
 from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
+# See `core/from-celery/reused-id.ts`.
+SEND_ID_HEADER = 'arpeggio_send_id'
 # See `core/celery/results/result-expiry.ts`.
 # This is a header because an older operator would reject an unknown run setting.
 EXPIRES_HEADER = 'arpeggio_result_expires'

@@ -10,9 +10,11 @@ import sys
 import threading
 from types import FrameType
 from typing import Any, Callable, Mapping
+from uuid import uuid4
 
 from celery import Celery, Task, canvas, signals
 
+from .canvas_queue import RUN_TASK, SEND_ID_HEADER
 from .draft import Draft
 from .finally_tasks import finally_in, run_with_finally
 from .ignored_results import store_outside_pools
@@ -76,6 +78,9 @@ def _wrap_celery() -> None:
             return draft.capture(app, name, args, kwargs, options)
         if is_installed(app):
             args, options = with_marks(name, args, options)
+            if name == RUN_TASK:
+                # The operator tells a publish retry from a second call with the same task id by this header.
+                options['headers'] = {**(options.get('headers') or {}), SEND_ID_HEADER: str(uuid4())}
         return send_task(app, name, args, kwargs, *more, **options)
 
     @functools.wraps(apply)

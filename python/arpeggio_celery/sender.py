@@ -9,7 +9,7 @@ from __future__ import annotations
 import logging
 from typing import Any, Mapping, Sequence
 
-from celery import Celery, canvas
+from celery import Celery, canvas, states
 from celery.backends.base import DisabledBackend
 from celery.backends.rpc import RPCBackend
 from celery.result import GroupResult
@@ -25,7 +25,7 @@ from .ignored_results import IGNORED_HEADER, names_backend
 from .messages import Messages
 from .result_tree import WORKFLOW_ATTRIBUTE, results_of
 from .shared_with_operator import IGNORED_RESULTS_HEADER, MAX_ELEMENTS, MAX_TITLE_LENGTH, TITLE_HEADER
-from .steps import FINALLY, OWN_OPTION, Call, Given, Options, StepReader, calls_in
+from .steps import FINALLY, OWN_OPTION, Call, Given, Options, StepReader, Steps, calls_in
 from .unsupported import UnsupportedCanvas
 from .wire import written
 
@@ -84,6 +84,7 @@ class Sender:
             if plan and messages.has_receivers():
                 messages.announce()
                 message = message._replace(body=self._queue.message_for(written(steps), settings, {}).body)
+            _forget_outcomes(app, [call for call in _last_calls(steps) if messages.has_client_id(call)])
             # The id stays. If the record was added after all, the operator drops this message as a duplicate.
             self._queue.publish(message, of_call)
 
@@ -132,6 +133,23 @@ def _mark_ignored(app: Celery, calls: list[Call]) -> None:
         is_ignored = bool(call.options.get('ignore_result', by_task)) or not has_backend
         if is_ignored != by_task:
             call.options['headers'] = {**(call.options.get('headers') or {}), IGNORED_HEADER: is_ignored}
+
+
+def _last_calls(steps: Steps) -> list[Call]:
+    """The calls whose results the caller gets."""
+    if not steps or isinstance(steps[-1], Call):
+        return [step for step in steps[-1:] if isinstance(step, Call)]
+    return [call for member in steps[-1].members for call in _last_calls(member)]
+
+
+def _forget_outcomes(app: Celery, calls: list[Call]) -> None:
+    """Without this, `get()` returns the outcome of an earlier run with these ids until the operator sends the task."""
+    try:
+        for task_id in (call.options['task_id'] for call in calls):
+            if app.backend.get_task_meta(task_id, cache=False)['status'] in states.READY_STATES:
+                app.backend.forget(task_id)
+    except Exception as error:  # Celery sends a canvas even if the app has no result backend that it can read.
+        logger.debug('Could not delete the earlier outcomes of the task ids of a canvas: %r', error)
 
 
 def _headers_of_run(calls: list[Call]) -> Options:

@@ -13,6 +13,7 @@ import { headerFields } from '#core/celery/headers/client-headers.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
 import { runTask } from '#core/from-celery/classify-canvas-message.ts';
 import { cleanTitle, titleHeader } from '#core/resources/workflow/run-title.ts';
+import { sendIdHeader } from '#core/from-celery/reused-id.ts';
 import { signalTask } from '#core/from-celery/signal-call.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { runningTaskId } from '#worker/tasks/running-task-id.ts';
@@ -50,10 +51,14 @@ export function messageOf(sending: Sending, context: MessageContext): ClientMess
   const headers = new Map([...encodeNamed(sending.trace ?? {}), ...(draft.headers ?? [])]);
   if (title !== undefined) headers.set(titleHeader, stringifyJson(title));
   const complete = { ...draft, headers, parentId, deliveryTag: randomUUID(), origin: 'arpeggio-client' };
+  const sendId = sending.isIdChosen === true && draft.id === sending.id ? complete.deliveryTag : draft.id;
+  const sent = isForOperator
+    ? { ...complete, headers: new Map(headers).set(sendIdHeader, stringifyJson(sendId)) }
+    : complete;
   return {
     queue: draft.queue,
     priority: draft.priority ?? 0,
-    text: encodeTaskMessage(complete),
+    text: encodeTaskMessage(sent),
     isForOperator,
     draft: complete,
   };

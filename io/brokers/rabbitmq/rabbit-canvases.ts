@@ -113,13 +113,14 @@ export class RabbitCanvases implements CanvasBroker {
   }
 
   #toWaitingMessage(held: PrefetchedCanvases, delivery: AmqpDelivery): WaitingMessage {
-    const { queue, text } = delivery;
+    const { queue, text, isRedelivered } = delivery;
     const remove = (): Promise<void> => {
       held.remove(delivery);
       return Promise.resolve();
     };
     return {
       text,
+      isRedelivered,
       remove,
       deadLetter: async (why) => {
         const letter = JSON.stringify({ ...why, at: new Date().toISOString(), text });

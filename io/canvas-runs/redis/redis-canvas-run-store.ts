@@ -150,6 +150,10 @@ export class RedisCanvasRunStore implements CanvasRunStore {
     return record && parseRecord(record);
   }
 
+  async isRecentName(name: string): Promise<boolean> {
+    return (await withBrokerErrors(this.#client.zscore(this.#key('taken'), name))) !== null;
+  }
+
   async readOffloadedCanvas(uid: string): Promise<string | undefined> {
     return (await withBrokerErrors(this.#client.hget(this.#key('apart'), uid))) ?? undefined;
   }

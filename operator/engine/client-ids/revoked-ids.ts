@@ -12,7 +12,7 @@ const maxRevokes = 50_000;
  * A canvas that begins later than this after a revoke may use the id again. Celery's workers remember a revoke for the
  * same time.
  */
-const revokeTtlMs = 3 * 3_600_000;
+export const revokeTtlMs = 3 * 3_600_000;
 
 export interface Revoke {
   /** When the revoke was received. 0 for a revoke that only the workers remember. */

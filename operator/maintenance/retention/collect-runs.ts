@@ -5,10 +5,11 @@
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
-import { nameOf } from '#io/kube/object.ts';
+import { nameOf, type KubeObject } from '#io/kube/object.ts';
 import { droppedRunSeconds } from '#io/runs/run-keys.ts';
 import type { EndedRunStatus, RunRetention } from '#io/runs/redis/retention/run-retention.ts';
 import { ignoredResultsOf, ignoresResult, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
+import { isSuperseded } from '../../canvas-intake/reused-ids.ts';
 import { isLive } from '../../controllers/workflow/workflow-settings.ts';
 import type { Job, JobDeps, JobScope } from '../job.ts';
 
@@ -58,8 +59,8 @@ class RunCollector {
   readonly #deps: JobDeps;
   /** Since when each run's Workflow is known to be deleted, by the run's UID. */
   readonly #deletedSinceMs = new Map<string, number>();
-  /** Where the clients of deleted canvases expect the outcome, by the run's UID. */
-  readonly #clientResultIds = new Map<string, string>();
+  /** The deleted canvases whose clients expect an outcome under their ids, by the run's UID. */
+  readonly #deletedCanvases = new Map<string, KubeObject>();
   /** The ends of CanvasRuns that the operator no longer has in memory. */
   readonly #settled = new Map<string, EndedRunStatus>();
   /** The UIDs that the next pass reads if it does not scan: runs that have changed, or that have no Workflow. */
@@ -80,8 +81,8 @@ class RunCollector {
   onWorkflowDeleted(workflow: CachedWorkflow): void {
     this.#deletedSinceMs.set(runUidOf(workflow), this.#deps.timers.nowMs());
     const isUnread = ignoresResult(workflow) && workflow.status?.state === 'Succeeded';
-    const resultId = isUnread ? undefined : sentCanvasOf(workflow)?.taskId;
-    if (resultId !== undefined) this.#clientResultIds.set(runUidOf(workflow), resultId);
+    if (!isUnread && sentCanvasOf(workflow) !== undefined)
+      this.#deletedCanvases.set(runUidOf(workflow), { metadata: workflow.metadata });
     this.#scope.runWithin(2 * graceMs);
   }
 
@@ -122,15 +123,23 @@ class RunCollector {
       .filter((uid) => uids?.has(uid) ?? true);
     for (const uid of due.filter((each) => !orphans.has(each))) {
       this.#deletedSinceMs.delete(uid);
-      this.#clientResultIds.delete(uid);
+      this.#deletedCanvases.delete(uid);
     }
     await this.#forEach(
       due.filter((uid) => orphans.has(uid)),
-      (uid) => this.#retention.delete(uid, this.#clientResultIds.get(uid)),
+      async (uid) => this.#retention.delete(uid, await this.#clientResultIdOf(uid)),
     );
     await this.#compact(workflows, index);
     await this.#confirmDeleted([...orphans].filter((uid) => !this.#deletedSinceMs.has(uid)));
     return workflows.length;
+  }
+
+  /** The id of a deleted canvas, unless the result under it belongs to a later run. */
+  async #clientResultIdOf(uid: string): Promise<string | undefined> {
+    const canvas = this.#deletedCanvases.get(uid);
+    if (canvas === undefined) return undefined;
+    const results = this.#deps.ports.resultsOn(this.#scope.connection);
+    return (await isSuperseded(canvas, results)) ? undefined : sentCanvasOf(canvas)?.taskId;
   }
 
   async #indexPastRuns(): Promise<void> {

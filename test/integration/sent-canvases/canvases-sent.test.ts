@@ -330,19 +330,19 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
       });
     });
 
-    test("a canvas that is sent twice creates one Workflow, and a user's Workflow with the same name is not mistaken for it", async () => {
+    test("a canvas that is sent twice with one id runs twice, and a user's Workflow with the same name is not mistaken for it", async () => {
       await space.create('Workflow', 'canvas-11111111-1111-4111-8111-111111111111', { task: 'load', args: [1] });
       const shown = await python([
         "send = lambda id: app.send_task('arpeggio.run', [stuck.si(id)], queue='workflows', task_id=id)",
         "twice = [send('any id'), send('any id')]",
-        "until(lambda: waiting('workflows') == 0 and notes.exists('test:called:any id'))",
+        "until(lambda: waiting('workflows') == 0 and notes.llen('test:called:any id') == 2)",
         "open_gate('any id')",
         "taken = send('11111111-1111-4111-8111-111111111111').get(timeout=60, propagate=False)",
         "show([twice[0].get(timeout=60), notes.llen('test:called:any id'), str(taken)])",
       ]);
       expect(shown).toEqual([
         'any id',
-        1,
+        2,
         expect.stringMatching(/a Workflow named canvas-1111\S* already exists and was not created for this canvas/),
       ]);
     });

@@ -49,6 +49,10 @@ export class MemoryCanvasRunStore implements CanvasRunStore {
     return Promise.resolve(entry && parseCanvasRun(entry.head, entry.spec));
   }
 
+  isRecentName(name: string): Promise<boolean> {
+    return Promise.resolve(this.data.taken.has(name));
+  }
+
   readOffloadedCanvas(uid: string): Promise<string | undefined> {
     return Promise.resolve(this.data.apart.get(uid));
   }

@@ -30,6 +30,7 @@ async function taking(readings: readonly ParsedCanvas[], text = '') {
     remaining: { workflows: 100, isEngineFull: false },
     storedNames: new Set(),
     createAttempts: new Set(),
+    storeAttempts: new Set(),
     recordedWarnings: new Set(),
     connection: { ref: {} },
     results: new MemoryResultStore(),
@@ -86,7 +87,9 @@ test("if the API call that creates a canvas's Workflow gets no answer, the opera
     deps,
     storedNames: new Set(),
     createAttempts: new Set(),
+    storeAttempts: new Set(),
     recordedWarnings: new Set(),
+    results: new MemoryResultStore(),
     reader: { forget: () => undefined },
     taskOptions: { readWith: () => Promise.resolve({ reading: { reading, undeclared: [] } }) },
   };
