@@ -4,11 +4,9 @@ import { isFloat } from '#core/resources/templates/parameters.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 import type { TemplateLookup } from '#core/resources/templates/template-lookup.ts';
 import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
-import { floatKey } from '#core/resources/workflow/float.ts';
+import { floatKey } from '#core/resources/workflow/marked-numbers.ts';
 import { findingAt, findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
-import type { OffsetMessage } from '../manifest/parse-yaml.ts';
-import { becomesInteger } from '../manifest/scalar.ts';
 import type { YamlNode } from '../manifest/yaml-node.ts';
 
 /** Returns a warning for each value that a cluster would store differently from how the file has it. */
@@ -27,11 +25,11 @@ export function checkAlteredValues(manifest: Manifest, lookup: TemplateLookup): 
 }
 
 /** Returns a warning for each scalar that kubectl or the API server would change, such as `no` or `1.0`. */
-export function changedScalars({ file, root, changes }: Manifest, lookup: TemplateLookup): readonly Finding[] {
-  const isOfFloat = ({ message }: OffsetMessage): boolean => message.includes(becomesInteger);
-  const declared = new Set(changes.some(isOfFloat) ? declaredFloatsIn(root, lookup).flatMap(offsetsIn) : []);
+function changedScalars({ file, root, changes }: Manifest, lookup: TemplateLookup): readonly Finding[] {
+  const hasNumbers = changes.some(({ isMarkable }) => isMarkable === true);
+  const declared = new Set(hasNumbers ? declaredFloatsIn(root, lookup).flatMap(offsetsIn) : []);
   return changes
-    .filter((change) => !(isOfFloat(change) && declared.has(change.offset)))
+    .filter(({ isMarkable, offset }) => !(isMarkable === true && declared.has(offset)))
     .map(({ offset, message }) => findingAt(file, offset, { severity: 'warning', message }));
 }
 

@@ -1,4 +1,5 @@
 // Implements the `-o json|yaml|name|wide` option of `kubectl arpeggio`.
+import { stringifyKeepingNumbers } from '#core/base/python-json.ts';
 import { plainJson } from '#core/base/plain-text.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { apiVersionOf, type Resource } from '#io/kube/resource.ts';
@@ -40,7 +41,7 @@ export function printObjects(
 export function printValue(call: Invocation, value: object): boolean {
   const format = outputFormatOf(call);
   if (format === 'yaml') call.terminal.out(formatYaml(value));
-  else if (format === 'json') call.terminal.out(`${plainJson(JSON.stringify(value, undefined, 2))}\n`);
+  else if (format === 'json') call.terminal.out(`${plainJson(stringifyKeepingNumbers(value, 2))}\n`);
   else return false;
   return true;
 }

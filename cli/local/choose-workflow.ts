@@ -27,8 +27,6 @@ export interface WorkflowSelector {
 export interface ChosenWorkflow extends CheckedWorkflow {
   /** The scheduled time, if the run comes from a CronWorkflow. */
   readonly firing?: ScheduledRunTimes;
-  /** A sentence for each parameter value that a cluster would change. */
-  readonly warnings?: readonly string[];
 }
 
 /**
@@ -81,9 +79,9 @@ function resolvedRun(
   const { missing } = findTemplates(spec, lookup);
   if (missing !== undefined)
     throw new Unusable(`${file} does not contain WorkflowTemplate ${missing}; add the template to the same file`);
-  const { resolved, warnings } = applyParameters(spec, parameters, { lookup, title });
+  const { resolved } = applyParameters(spec, parameters, { lookup, title });
   const template = templateOf({ ...manifest, value: { spec } }, templates);
-  return { manifest, spec: runnableSpec(resolved), warnings, ...defined({ template }) };
+  return { manifest, spec: runnableSpec(resolved), ...defined({ template }) };
 }
 
 /** Returns the selected manifest. Throws `Unusable`, listing the candidates, if none or several match. */

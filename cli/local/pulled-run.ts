@@ -1,7 +1,8 @@
 // Writes and parses the file that `kubectl arpeggio pull` saves: a Workflow from a cluster with the results of its
 // succeeded tasks. `arpeggio run --from` continues the run locally from that file.
+import { parseKeepingNumbers, stringifyKeepingNumbers } from '#core/base/python-json.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
-import { parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { Unusable } from '../exit-code.ts';
 import { fieldsOf, type SourceFile } from '../manifest/manifest.ts';
 
@@ -24,7 +25,7 @@ export interface PulledRun {
 }
 
 export function serializePulledRun(run: PulledRun): string {
-  const results = run.results.map((result) => `    ${stringifyJson(result)}`);
+  const results = run.results.map((result) => `    ${stringifyKeepingNumbers(result)}`);
   return `{\n  "workflow": ${stringifyJson(run.workflow)},\n  "results": [\n${results.join(',\n')}\n  ]\n}\n`;
 }
 
@@ -37,12 +38,12 @@ export interface ParsedPulledRun {
 
 /** Parses a pulled run. Throws `Unusable` for a file that `pull` did not write. */
 export function parsePulledRun({ name, text }: SourceFile): ParsedPulledRun {
-  const { workflow, results } = fieldsOf(jsonIn(text, parseJson));
+  const { workflow, results } = fieldsOf(jsonIn(text, parseKeepingNumbers));
   if (typeof workflow !== 'object' || workflow === null || !Array.isArray(results))
     throw new Unusable(`${name} is not a saved run: --from expects a file written by kubectl arpeggio pull NAME`);
   const replayable = (results as readonly PulledResult[])
     .filter(({ path }) => !runsEveryRound(path))
-    .map(({ step, member, result }) => [stepMemberKey({ step, member }), stringifyJson(result)] as const);
+    .map(({ step, member, result }) => [stepMemberKey({ step, member }), stringifyKeepingNumbers(result)] as const);
   const { spec, ...others } = workflow as { readonly spec?: unknown };
   const source = { name, text: stringifyJson({ ...others, spec: withoutTimers(spec) }) };
   return { source, results: new Map(replayable) };

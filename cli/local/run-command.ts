@@ -12,6 +12,7 @@ import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { graphOf } from '#core/canvas/graph-element.ts';
 import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 import { current } from '#worker/tasks/context.ts';
+import { withExactNumbers } from '../manifest/exact-numbers.ts';
 import { errorsWithRelatedWarnings, hasErrors, sortFindings } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
@@ -187,7 +188,7 @@ async function prepare(command: RunCommand, terminal: Terminal): Promise<Prepare
   const file = await readSource(command.file, command.isPulled && maxPulledRunBytes);
   const pulled = command.isPulled === true ? parsePulledRun(file) : undefined;
   const { manifests, findings } = parseManifests(pulled?.source ?? file);
-  const before = checkManifests(manifests);
+  const before = checkManifests(manifests.map(withExactNumbers));
   const unreadable = sortFindings([...findings, ...before.findings]);
   if (hasErrors(unreadable)) {
     showFindings(errorsWithRelatedWarnings(unreadable), terminal);
@@ -222,7 +223,6 @@ function workflowToRun(checked: CheckResult, command: RunCommand, terminal: Term
   if (workflow.spec.suspend === true)
     throw new Unusable(`Workflow ${name} has suspend: true, but a local run cannot be resumed; remove that field`);
   assertValidAnswers(workflow.spec, command.signals ?? []);
-  for (const warning of workflow.warnings ?? []) terminal.err(`warning: ${warning}\n`);
   if (workflow.firing !== undefined && !command.isQuiet)
     terminal.err(`${describeScheduledTime(name, workflow.firing)}\n`);
   return workflow;

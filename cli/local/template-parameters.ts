@@ -2,12 +2,13 @@
 // `kubectl arpeggio submit`.
 import { plainLine } from '#core/base/plain-text.ts';
 import { summariseProblems, type SpecProblem } from '#core/resources/validation/spec-problem.ts';
-import { changeOfValue, textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
+import { textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 import { parseTemplate } from '#core/resources/templates/parse-template.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
 import { resolveSpec, valuesPath } from '#core/resources/templates/resolve-template.ts';
 import type { TemplateLookup } from '#core/resources/templates/template-lookup.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
+import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { Unusable } from '../exit-code.ts';
 
@@ -19,8 +20,6 @@ export interface ResolvedTemplateCall {
   readonly call: Fields;
   /** The same with the copies of its templates. */
   readonly resolved: WorkflowSpec;
-  /** A sentence for each value that a cluster would change. */
-  readonly warnings: readonly string[];
 }
 
 const maxValueLength = 60;
@@ -38,7 +37,7 @@ export function applyParameters(
   if (reference === undefined) {
     assertNoParameters(given, title);
     const resolved = resolveSpec(before, lookup);
-    if (resolved.ok) return { call: before, resolved: resolved.value, warnings: [] };
+    if (resolved.ok) return { call: before, resolved: resolved.value };
     throw new Unusable(plainLine(`${title}: ${summariseProblems(resolved.error)}`));
   }
   const { name } = reference;
@@ -47,20 +46,13 @@ export function applyParameters(
   const { parameters } = parsed.value;
   const values = {
     ...reference.parameters,
-    ...(isAssignmentList(given) ? parseAssignments(given, parameters) : given),
+    ...(isAssignmentList(given) ? parseAssignments(given, parameters) : (markNumbers(given) as Fields)),
   };
   const call = { ...before, template: { name, ...(Object.keys(values).length === 0 ? {} : { parameters: values }) } };
   const resolved = resolveSpec(call, lookup);
-  if (resolved.ok) return { call, resolved: resolved.value, warnings: warningsOf(parameters, values) };
+  if (resolved.ok) return { call, resolved: resolved.value };
   const problems = resolved.error.map((problem) => formatProblem(problem, values));
   throw new Unusable(plainLine(`WorkflowTemplate ${name}: ${problems.join('. ')}`));
-}
-
-function warningsOf(parameters: readonly Parameter[], values: Readonly<Record<string, unknown>>): readonly string[] {
-  return parameters.flatMap((parameter) => {
-    const change = changeOfValue(parameter, values[parameter.name]);
-    return change === undefined ? [] : `parameter ${parameter.name} ${change}`;
-  });
 }
 
 /** Throws `Unusable` if the user gave parameter values for an object that uses no template. */

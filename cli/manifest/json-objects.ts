@@ -123,8 +123,8 @@ class JsonReader {
     const text = this.#take(numberPattern) ?? this.#take(keywordPattern);
     const read = text === undefined ? undefined : readPlain(text);
     if (text === undefined || read?.ok !== true || typeof read.value.value === 'string') throw noJson;
-    const { value, change } = read.value;
-    if (change !== undefined) this.#changes.push({ offset: start, message: change });
-    return { kind: 'Scalar', start, size: 1, text, value };
+    const { value, change, mark } = read.value;
+    if (change !== undefined) this.#changes.push({ offset: start, message: change, isMarkable: mark !== undefined });
+    return { kind: 'Scalar', start, size: 1, text, value, mark };
   }
 }

@@ -16,6 +16,8 @@ const maxIntegerLength = 18;
 export interface OffsetMessage {
   readonly offset: number;
   readonly message: string;
+  /** The message is about a number that only `kubectl apply` changes, because our own commands mark it. */
+  readonly isMarkable?: boolean;
 }
 
 export interface ParsedYaml {
@@ -135,11 +137,11 @@ class Composer {
     const read: Result<Scalar, string> =
       tag !== undefined ? readTagged(tag, text) : isPlain ? readPlain(text) : ok({ value: text });
     if (!read.ok) throw new Refused(syntax.start, read.error);
-    const { value, change } = read.value;
-    if (change !== undefined) this.changes.push({ offset: start, message: change });
+    const { value, change, mark } = read.value;
+    if (change !== undefined) this.changes.push({ offset: start, message: change, isMarkable: mark !== undefined });
     const odd = oddCharacterWarning(text);
     if (odd !== undefined) this.changes.push({ offset: start, message: odd });
-    return { kind: 'Scalar', start, size: 1 + textSize(text), text, value };
+    return { kind: 'Scalar', start, size: 1 + textSize(text), text, value, mark };
   }
 
   /** Applies keys and merges in document order. Later ones override earlier ones, as in kubectl. */

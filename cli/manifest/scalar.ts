@@ -1,18 +1,18 @@
 // Resolves YAML scalars to the values that a cluster would store, and warns about surprises, such as `no` becoming
 // false or `010` becoming 8.
+import { defined } from '#core/base/defined.ts';
 import { isRawNumber, parseJson } from '#core/base/json-text.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { floatKey, isStoredAsInteger } from '#core/resources/workflow/float.ts';
+import { floatKey, integerKey, markOf } from '#core/resources/workflow/marked-numbers.ts';
 
 /** The value of a scalar after kubectl has parsed it and the API server has stored it. */
 export interface Scalar {
   readonly value: unknown;
   /** A warning, if the value differs from what was written. */
   readonly change?: string;
+  /** For a number that would be changed: the form in which a spec keeps it. */
+  readonly mark?: object;
 }
-
-/** Part of the warning about a whole float, which does not apply where a float is declared. */
-export const becomesInteger = 'which is an integer';
 
 const nulls: ReadonlySet<string> = new Set(['', '~', 'null', 'Null', 'NULL']);
 const booleanLiterals: ReadonlyMap<string, boolean> = new Map(
@@ -24,9 +24,6 @@ const booleanLiterals: ReadonlyMap<string, boolean> = new Map(
 const infinite = /^[+-]?\.(inf|Inf|INF)$|^\.(nan|NaN|NAN)$/;
 const float = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/;
 const integer = /^([-+]?)(0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]*)$/;
-
-const int64Max = 2n ** 63n - 1n;
-const int64Min = -(2n ** 63n);
 
 /**
  * Resolves an unquoted scalar like kubectl's YAML parser (go-yaml v2 under sigs.k8s.io/yaml 1.6) and the API server:
@@ -63,22 +60,24 @@ const mayBeText = /^([1-9]\d*\.\d*0|\d{2,}[eE]\d+)$/;
 function readFloat(text: string, number: number): Scalar {
   const value = normalised(number);
   if (!/[.eE]/.test(text)) return withChangeWarning(text, value);
-  if (!isStoredAsInteger(number)) return mayBeText.test(text) ? withChangeWarning(text, value) : { value };
+  const mark = markOf(Object.is(number, -0) ? '-0.0' : number.toExponential());
+  if (mark === undefined) return mayBeText.test(text) ? withChangeWarning(text, value) : { value };
   const change =
-    `the API server would change ${text} to ${textOf(value)}, ${becomesInteger}; to pass a float, write ` +
-    `{${floatKey}: ${textOf(value)}}, and to pass a string, quote it`;
-  return { value, change };
+    `the API server would change ${text} to ${textOf(value)}, which is an integer; to pass a float, write ` +
+    `{${floatKey}: ${JSON.stringify(Reflect.get(mark, floatKey))}}, and to pass a string, quote it`;
+  return { value, change, mark };
 }
 
 function readInteger(text: string, sign: bigint, digits: string): Scalar {
   const isOctal = /^0[0-7]+$/.test(digits);
   const value = sign * BigInt(isOctal ? `0o${digits.slice(1)}` : digits);
-  if (value > int64Max || value < int64Min) {
-    const served = normalised(Number(value));
+  const mark = markOf(String(value));
+  if (mark !== undefined) {
+    const served = Number.isFinite(Number(value)) ? normalised(Number(value)) : text;
     const change =
-      `the API server supports only 64-bit integers and would change ${text} to ${textOf(served)}; quote it to ` +
-      'pass it as a string';
-    return { value: served, change };
+      `the API server supports only 64-bit integers and would change ${text} to ${textOf(served)}; to pass the ` +
+      `integer, write {${integerKey}: "${value}"}, and to pass a string, quote it`;
+    return { value: served, change, mark };
   }
   return withChangeWarning(text, parseJson(String(value)));
 }
@@ -116,12 +115,18 @@ export function readTagged(tag: string, text: string): Result<Scalar, string> {
     case '!!null': {
       const read = readPlain(text);
       return read.ok && isOfTag(tag, text, read.value.value)
-        ? ok({ value: read.value.value })
+        ? ok(withoutWarning(tag, read.value))
         : fail(`${text} cannot be read as ${tag}`);
     }
     default:
       return ok(tag.startsWith('!!') ? { value: text } : { value: text, change: customTagWarning(tag) });
   }
+}
+
+/** A tag says that the type is intended, so `!!float 1` is a float. */
+function withoutWarning(tag: string, { value, mark }: Scalar): Scalar {
+  const isMarked = tag !== '!!float' || (mark !== undefined && floatKey in mark);
+  return { value, ...defined({ mark: isMarked ? mark : markOf(Number(textOf(value)).toExponential()) }) };
 }
 
 /** The warning for a custom tag. Users most often write one by accident, as in `when: !result.ok`. */

@@ -15,6 +15,8 @@ export interface ScalarNode extends YamlNodeBase {
   /** The source text, without quotes. */
   readonly text: string;
   readonly value: unknown;
+  /** For a number that `value` does not have exactly: the form in which a spec keeps it. */
+  readonly mark?: object | undefined;
 }
 
 export interface SequenceNode extends YamlNodeBase {

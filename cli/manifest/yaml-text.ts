@@ -6,7 +6,8 @@ import { readPlain } from './scalar.ts';
 
 /** A value that fits within this width is written on one line. */
 const maxLineWidth = 110;
-const plain = /^[A-Za-z0-9_./*][A-Za-z0-9_./*@+-]*$/;
+const plain = /^([A-Za-z0-9_./*][A-Za-z0-9_./*@+-]*|\$float|\$int)$/;
+const nonFiniteWords: Readonly<Record<string, string>> = { NaN: '.nan', Infinity: '.inf', '-Infinity': '-.inf' };
 
 /** Formats a value as YAML that kubectl reads back unchanged, in the style of the examples. */
 export function formatYaml(value: object): string {
@@ -54,6 +55,7 @@ function isNonEmptyCollection(value: unknown): value is object {
 
 function flowOf(value: unknown): string {
   if (typeof value === 'string') return textOf(value);
+  if (typeof value === 'number') return nonFiniteWords[String(value)] ?? String(value);
   if (typeof value !== 'object' || value === null) return String(value);
   if (isRawNumber(value)) return value.rawJSON;
   if (Array.isArray(value)) return `[${(value as readonly unknown[]).map(flowOf).join(', ')}]`;

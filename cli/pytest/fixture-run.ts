@@ -3,6 +3,7 @@
 import { pathToFileURL } from 'node:url';
 import { errorText } from '#core/base/error-text.ts';
 import { parseJson, type JsonText } from '#core/base/json-text.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
@@ -154,7 +155,7 @@ function workflowOf(request: StartRunRequest, nowMs: number): TestedWorkflow {
     'path' in given ? pathToFileURL(given.path) : 'text' in given ? given.text : fieldsOf(parseJson(given.json));
   const tested = readWorkflow(source, {
     name,
-    parameters: fieldsOf(parseJson(request.parameters)),
+    parameters: fieldsOf(parseKeepingNumbers(request.parameters)),
     firing: { at, nowMs, option: 'the option "at"' },
     known: new Set([...tasksOfApp, ...standIns]),
     missing: 'neither the app nor the option "tasks" has',

@@ -7,6 +7,7 @@ import { apiVersion } from '#core/resources/api-group.ts';
 import { checkManifests, type CheckResult, type CheckedWorkflow } from '../check/check-manifests.ts';
 import type { KnownTasks } from '../check/check-tasks.ts';
 import { chooseWorkflow, type WorkflowSelector } from '../local/choose-workflow.ts';
+import { withExactNumbers } from '../manifest/exact-numbers.ts';
 import { formatFinding, sortFindings, type Finding } from '../manifest/finding.ts';
 import { maxManifestBytes, tooLargeText } from '../manifest/file-sizes.ts';
 import type { SourceFile } from '../manifest/manifest.ts';
@@ -30,7 +31,7 @@ export function readWorkflow(
 ): TestedWorkflow {
   const file = sourceOf(given);
   const { manifests, findings } = parseManifests(file);
-  const checked = checkManifests(manifests, { known, severity: 'error', missing });
+  const checked = checkManifests(manifests.map(withExactNumbers), { known, severity: 'error', missing });
   const errors = sortFindings([...findings, ...checked.findings]).filter(({ severity }) => severity === 'error');
   if (errors.length > 0)
     throw new Error(

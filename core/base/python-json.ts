@@ -95,20 +95,27 @@ export function pythonNumber(value: number | bigint): unknown {
 /** A replacer for JSON.stringify, which passes the holder of the value as `this`. */
 export type Replacer = (this: unknown, key: string, value: unknown) => unknown;
 
-const stringify = JSON.stringify as (value: unknown, replacer: Replacer) => string | undefined;
+const stringify = JSON.stringify as (value: unknown, replacer: Replacer, indent?: number) => string | undefined;
 const placeholderOrQuote = /\\.|"|-?[01]e999/gs;
 
 /**
  * Writes a value as Python does. `replacer` must convert its numbers with `pythonNumber`. Non-finite numbers become
  * Python's literals.
  */
-export function stringifyPythonJson(value: unknown, replacer: Replacer): JsonText {
-  const text = stringify(value, replacer) ?? 'null';
+export function stringifyPythonJson(value: unknown, replacer: Replacer, indent?: number): JsonText {
+  const text = stringify(value, replacer, indent) ?? 'null';
   return (
     text.includes('e999')
       ? replaceOutsideStrings(text, placeholderOrQuote, (found) => literalByPlaceholder.get(found) ?? found)
       : text
   ) as JsonText;
+}
+
+/** Inverse of `parseKeepingNumbers`. */
+export function stringifyKeepingNumbers(value: unknown, indent?: number): JsonText {
+  const replacer: Replacer = (_, item) =>
+    typeof item === 'number' && !Number.isFinite(item) ? pythonNumber(item) : item;
+  return stringifyPythonJson(value, replacer, indent);
 }
 
 /** Longer text is validated without being parsed, to save memory. */

@@ -15,7 +15,7 @@ import {
 import { retryDefaults } from '#core/resources/workflow/retry-defaults.ts';
 import type { StepSignature, Signature } from '#core/resources/workflow/signature.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { stringifyWithFloats, floatTextOf } from '#core/resources/workflow/float.ts';
+import { stringifyUnmarked, markedNumberText } from '#core/resources/workflow/marked-numbers.ts';
 import type {
   CachePolicy,
   Canvas,
@@ -125,7 +125,7 @@ function mapOf(map: MapSpec) {
 
 function sourceOf({ over, range }: MapSpec): MapSource {
   if (isNamedResult(over)) return { from: 'Input', named: resultReferenceOf(over.$result) };
-  if (over !== undefined) return { from: 'List', items: over.map(stringifyWithFloats) };
+  if (over !== undefined) return { from: 'List', items: over.map(stringifyUnmarked) };
   if (range === undefined) return { from: 'Input' };
   if (typeof range !== 'object' || isRawNumber(range))
     return { from: 'Range', start: 0, stop: plainNumber(range), step: 1 };
@@ -206,15 +206,15 @@ function msOfDuration(text: string | undefined): number | undefined {
  * instead, so that the engine can substitute the results later.
  */
 export function argumentText(value: unknown): ArgumentText {
-  if (findNamedResults(value).length === 0) return stringifyWithFloats(value);
+  if (findNamedResults(value).length === 0) return stringifyUnmarked(value);
   const parts: (string | ResultReference)[] = [];
   addValue(value, parts);
   return parts;
 }
 
 function addValue(value: unknown, parts: (string | ResultReference)[]): void {
-  if (typeof value !== 'object' || value === null || isRawNumber(value) || floatTextOf(value) !== undefined) {
-    addText(stringifyWithFloats(value), parts);
+  if (typeof value !== 'object' || value === null || isRawNumber(value) || markedNumberText(value) !== undefined) {
+    addText(stringifyUnmarked(value), parts);
   } else if (Array.isArray(value)) {
     addText('[', parts);
     value.forEach((item: unknown, index) => {

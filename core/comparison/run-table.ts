@@ -1,9 +1,12 @@
 // Lays out the past runs of a template or schedule as a table of parameters and results, and places one of its numeric
 // columns on a time axis. The plugin and the dashboard draw both.
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
+import { parsedResultOf } from '#core/resources/workflow/exact-result.ts';
+import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import { pluralize } from '#core/why/why.ts';
-import { buildValueTable, type ValueTable } from './value-table.ts';
+import { buildValueTable, type ComparedValues, type ValueTable } from './value-table.ts';
 
 export const maxComparedRuns = 2_000;
 
@@ -22,10 +25,7 @@ export function comparedRunsQuery(kind: 'template' | 'schedule', name: string): 
 /** `listed` has the latest run first, and so has the table. Its first column is the end of each run. */
 export function buildRunTable(listed: readonly ComparedRun[], hasMore: boolean): RunTable {
   const runs = listed.slice(0, maxComparedRuns);
-  const { columns, rows, omittedColumns } = buildValueTable(
-    runs.map(({ metadata, state, parameters, result }) => ({ label: metadata.name, state, input: parameters, result })),
-    'parameters',
-  );
+  const { columns, rows, omittedColumns } = buildValueTable(runs.map(valuesOf), 'parameters');
   const count = (isCounted: (run: ComparedRun) => boolean, what: string): readonly string[] => {
     const { length } = runs.filter(isCounted);
     return length === 0 ? [] : [`For ${pluralize(length, 'run')}, ${what}.`];
@@ -46,6 +46,11 @@ export function buildRunTable(listed: readonly ComparedRun[], hasMore: boolean):
       ...count(lacksResult, 'no result was kept: it was too large, hidden by showResult, or recorded before 0.9.0'),
     ],
   };
+}
+
+function valuesOf(run: ComparedRun): ComparedValues {
+  const input = run.parameters && parseKeepingNumbers(stringifyUnmarked(run.parameters));
+  return { label: run.metadata.name, state: run.state, input, result: parsedResultOf(run) };
 }
 
 function lacksResult({ state, result, omitsValues }: ComparedRun): boolean {

@@ -1,6 +1,6 @@
 // Lays out JSON values as a table, so that people can compare them: the members of a map by item and result, or runs by
 // parameters and result. Each small field becomes a column.
-import { isRawNumber, stringifyJson } from '#core/base/json-text.ts';
+import { isRawNumber } from '#core/base/json-text.ts';
 import { shorten } from '#core/base/truncate.ts';
 import { urlKey } from '#core/celery/values/large-value.ts';
 import { isOmitted } from '#core/celery/values/preview.ts';
@@ -28,7 +28,7 @@ export interface ValueTable {
   readonly omittedColumns: number;
 }
 
-/** The values of one row, as `parseJson` returns them. Undefined for a value that is not known. */
+/** The values of one row, as `parseKeepingNumbers` returns them. Undefined for a value that is not known. */
 export interface ComparedValues extends Pick<ValueRow, 'label' | 'state'> {
   readonly input: unknown;
   readonly result: unknown;
@@ -118,7 +118,7 @@ function isLongList(value: object): boolean {
 }
 
 function cellOf(value: unknown): string {
-  return shorten(typeof value === 'string' ? value : stringifyJson(value), maxCellLength);
+  return shorten(isRawNumber(value) ? value.rawJSON : String(value), maxCellLength);
 }
 
 /** Sorts by one column. Rows without a value, or with null or NaN, come last in both directions, and equal rows keep their order. */

@@ -3,6 +3,7 @@
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryException, encodeException } from '#core/celery/results/exception.ts';
 import { decodeResultMeta, encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
+import { exactResultOf } from '#core/resources/workflow/exact-result.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 
 /** The custom state of a running canvas, under the name that Celery tasks commonly use. */
@@ -46,8 +47,8 @@ function endOf(status: WorkflowStatus, stored: string | undefined): End {
     const { status: end, resultText, traceback } = decoded.value;
     return { status: end, resultText, traceback };
   }
-  if (status.state === 'Succeeded' && 'result' in status)
-    return { status: 'SUCCESS', resultText: stringifyJson(status.result) };
+  const shown = exactResultOf(status);
+  if (status.state === 'Succeeded' && shown !== undefined) return { status: 'SUCCESS', resultText: shown };
   if (status.state === 'Succeeded')
     return exceptionOf(
       'FAILURE',

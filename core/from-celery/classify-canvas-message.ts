@@ -6,6 +6,7 @@ import { JsonPart, parseLosslessJson } from '#core/base/json-part.ts';
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { utf8Length } from '#core/base/utf8-length.ts';
 import type { Canvas } from '#core/canvas/element.ts';
@@ -15,6 +16,7 @@ import { celeryException, type CeleryException } from '#core/celery/results/exce
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { problemsOfCall, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
+import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';
 import { readRunArguments } from './options/run-arguments.ts';
 import { headerSizeCheck } from './options/message-options.ts';
 import { signalCallOf, signalRefused, signalTask, type SignalCall } from './signal-call.ts';
@@ -163,17 +165,15 @@ function templateCallOf(name: string, message: TaskMessage, nowMs: number): Resu
       'eta and countdown cannot be used when starting a WorkflowTemplate; make them a parameter of its first task',
     );
   try {
-    const { parameters, ...run } = parseJson(kwargsText) as Fields;
+    const { parameters, ...run } = parseKeepingNumbers(kwargsText) as Fields;
     const call = {
       ...readRunArguments(run, 'parameters'),
-      template: { name, parameters: parameters ?? {} },
+      template: { name, parameters: markNumbers(parameters ?? {}) },
     } as TemplateCall;
     const problems = problemsOfCall(call);
     return problems.length === 0 ? ok(call) : fail(summariseProblems(problems));
   } catch (error) {
     if (error instanceof Untranslatable) return fail(error.message);
-    if (error instanceof SyntaxError)
-      return fail('a parameter contains NaN or Infinity, which a Workflow cannot store');
     throw error;
   }
 }

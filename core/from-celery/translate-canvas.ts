@@ -15,7 +15,7 @@ import { redactHiddenSteps } from './spec/hidden-arguments.ts';
 import { TranslationWarnings } from './translation-warnings.ts';
 import { readSteps, type ReadStepsOptions } from './read-steps.ts';
 import { stepsToSpec, type ShowValue } from './spec/canvas-to-spec.ts';
-import { toSpecValue, specValuesWithinBudget } from './spec/spec-value.ts';
+import { toExactSpecValue, specValuesWithinBudget } from './spec/spec-value.ts';
 import { Untranslatable } from './untranslatable.ts';
 import type { Fields } from './wire-signature.ts';
 import { warnAboutYamlLosses, withRenameWarnings } from './spec/yaml-losses.ts';
@@ -74,10 +74,8 @@ function renderWith(steps: Steps, run: Fields, show: ShowValue, visible = redact
 function renderForYaml(written: Steps, run: Fields, warnings: TranslationWarnings): Rendered {
   for (const each of [written.root, ...written.finally]) warnAboutYamlLosses(each, warnings);
   const steps = { ...written, root: collapseWideGroups(written.root, 'Sayable') };
-  const show: ShowValue = (text, task) =>
-    toSpecValue(text, (kind, clause) => warnings.add(kind, `the arguments of ${task} contain ${clause}`));
   // YAML runs exactly what it shows, so nothing can be redacted.
-  const rendered = renderWith(steps, run, show, steps);
+  const rendered = renderWith(steps, run, toExactSpecValue, steps);
   if (rendered.ok && stringifyJson(rendered.value.spec).length > limits.specBytes)
     warnings.add(
       'size',

@@ -9,7 +9,7 @@ import { routingRepresentativesOf } from '../canvas/routing-representatives.ts';
 import type { PastFailure, PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '../resources/sent-canvases/run-uid.ts';
 import { storedValueOf, type Parameter } from '../resources/templates/parameters.ts';
-import { stringifyWithFloats } from '../resources/workflow/float.ts';
+import { stringifyUnmarked } from '../resources/workflow/marked-numbers.ts';
 import { isTrimmed, keptSpecOf, type CachedWorkflow } from '../resources/trimmed.ts';
 import type { WorkflowStatus } from '../resources/workflow/workflow-status.ts';
 import type { Workflow } from '../resources/workflow/workflow.ts';
@@ -111,7 +111,7 @@ export function pastSummary({ workflow, status, facts }: EndedRun): PastSummary 
 export function pastValues(
   { workflow, status }: EndedRun,
   declared: readonly Parameter[],
-): Pick<PastSummary, 'parameters' | 'omittedParameters' | 'result' | 'images'> {
+): Pick<PastSummary, 'parameters' | 'omittedParameters' | 'result' | 'resultJson' | 'images'> {
   // A trimmed Workflow lacks its values, and the defaults would pass for them.
   const all = isTrimmed(workflow) ? [] : parameterValuesOf(workflow, declared);
   const sizes = all.map((entry) => [entry[0], jsonLengthOf(entry)] as const).sort(([, a], [, b]) => a - b);
@@ -122,11 +122,11 @@ export function pastValues(
     ...(all.length > 0 && { parameters: Object.fromEntries(all.filter(([name]) => !omitted.has(name))) }),
     ...(omitted.size > 0 && { omittedParameters }),
     // Readers replace the images with those of the run's cost, which has the last steps too, while Redis keeps that.
-    ...defined({ result: status.result, images: status.images }),
+    ...defined({ result: status.result, resultJson: status.resultJson, images: status.images }),
   };
 }
 
-/** The values as tasks get them: a float has its decimal point, which the API server removes from a whole number. */
+/** The values as tasks get them. One that contains NaN or Infinity keeps its marks, because JSON lacks those. */
 function parameterValuesOf(
   workflow: Workflow,
   declared: readonly Parameter[],
@@ -137,7 +137,9 @@ function parameterValuesOf(
     .filter(([, value]) => (value ?? null) !== null)
     .map(([name, value]) => [
       name,
-      jsonLengthOf(value) > recordLimits.parameterCharacters ? value : parseJson(stringifyWithFloats(value)),
+      jsonLengthOf(value) > recordLimits.parameterCharacters
+        ? value
+        : (jsonIn(stringifyUnmarked(value), parseJson) ?? value),
     ]);
 }
 

@@ -6,7 +6,7 @@ import { plainJson, plainText } from '../base/plain-text.ts';
 /** Fields that programs read, and that therefore stay unchanged. */
 const verbatimFields: ReadonlySet<string> = new Set(['metadata', 'spec', 'result', 'taskId']);
 /** Fields whose value is a string that contains JSON. */
-const jsonFields: ReadonlySet<string> = new Set(['args', 'kwargs']);
+const jsonFields: ReadonlySet<string> = new Set(['args', 'kwargs', 'resultJson']);
 
 /** Returns a copy of the object without control characters in its human-readable strings. */
 export function sanitizeObject<Item extends object>(item: Item): Item {

@@ -39,7 +39,7 @@ export function showCanvasRun(
 /** Omits the result, which lists do not show. */
 export function abridgeCanvasRun(run: CanvasRun): CanvasRun {
   if (run.status === undefined) return run;
-  const { result: _result, ...status } = run.status;
+  const { result: _result, resultJson: _exact, ...status } = run.status;
   return { ...run, status };
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { runWorkflow } from '#cli/testing/testing-api.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { normalise } from '#core/canvas/normalise.ts';
-import { changeOfValue, type Parameter } from '#core/resources/templates/parameters.ts';
+import { valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
 import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
 import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
@@ -60,7 +60,8 @@ describe('a float parameter of a WorkflowTemplate', () => {
   test.each([
     [{ type: 'array', items: 'float' }, ['1'], 'must be a list of numbers'],
     [{ type: 'float' }, '1', 'must be a number, but is text'],
-    [{ type: 'integer' }, { $float: 1 }, 'must be an integer, but is a decimal number'],
+    [{ type: 'integer' }, { $float: 1e20 }, 'must be an integer, but is a decimal number'],
+    [{ type: 'integer' }, { $float: 1.5 }, 'must be an integer, but is a decimal number'],
     [{ type: 'number', items: 'float' }, 1, 'items: is valid only with type: array'],
   ])('is rejected if its declaration and value do not match: %j with %j', (parameter, given, says) => {
     const main = { parameters: [{ name: 'v', ...parameter }], task: 'a', args: [v] };
@@ -69,23 +70,37 @@ describe('a float parameter of a WorkflowTemplate', () => {
 });
 
 test.each([
-  [
-    'number',
-    '1.0',
-    'has 1.0, which a task in a cluster gets as the integer 1; to pass a float, write {"$float": 1}, or',
-  ],
-  ['array', '[0.5,[1e3]]', 'has 1e3, which a task in a cluster gets as the integer 1000'],
-  ['integer', '18446744073709551616', 'exceeds 64 bits'],
-  ['number', '1e-5', 'none'],
-  ['number', '1.50', 'none'],
-  ['integer', '9007199254740993', 'none'],
-  ['float', '1.0', 'none'],
-])(
-  'a numeric template parameter gets a warning only if Kubernetes would store it as a different number or type: type %s, value %s, warning: %s',
-  (type, text, says) => {
-    expect(changeOfValue({ name: 'v', type } as Parameter, parseJson(text)) ?? 'none').toContain(says);
-  },
-);
+  [{ type: 'number' }, '1.0', '1.0'],
+  [{ type: 'number' }, '1', '1'],
+  [{ type: 'number' }, '-Infinity', '-Infinity'],
+  [{ type: 'number', enum: [0.5, 1] }, '1.0', '1.0'],
+  [{ type: 'array' }, '[0.5,[1e3],NaN,-0.0]', '[0.5,[1000.0],NaN,-0.0]'],
+  [{ type: 'integer' }, '18446744073709551615', '18446744073709551615'],
+  [{ type: 'integer', enum: [{ $int: '18446744073709551615' }] }, '18446744073709551615', '18446744073709551615'],
+  [{ type: 'integer' }, '1e3', '1000'],
+  [{ type: 'float' }, '18446744073709551615', '18446744073709552000.0'],
+  [{ type: 'float' }, '-0.0', '-0.0'],
+])('a number that a user types for the parameter %j reaches the task: %s as %s', (parameter, text, want) => {
+  const main = { parameters: [{ name: 'v', ...parameter }], task: 'a', args: [v] };
+  const given = valueOfText(parameter as Parameter, text);
+  expect(canvasText(storedSpec({ main }, { v: given }))).toContain(`"args":["${want}"]`);
+});
+
+test('a large integer is not taken for a choice that differs only in its last digit', () => {
+  const main = {
+    parameters: [{ name: 'v', type: 'integer', enum: [{ $int: '18446744073709551615' }] }],
+    task: 'a',
+    args: [v],
+  };
+  expect(() => storedSpec({ main }, { v: { $int: '18446744073709551614' } })).toThrow(
+    'must be one of 18446744073709551615',
+  );
+});
+
+test('an integer parameter whose default is written as 2.0 can be used for a field of the run', () => {
+  const main = { parameters: [{ name: 'v', type: 'integer', default: { $float: 2 } }], task: 'a', maxParallel: v };
+  expect(storedSpec({ main }, {}).maxParallel).toBe(2);
+});
 
 describe('a condition in a WorkflowTemplate', () => {
   const tasks = { give: (value: unknown) => value, mark: () => 'ran' };
@@ -102,6 +117,8 @@ describe('a condition in a WorkflowTemplate', () => {
     ['number', 3, 'result >= parameters["v"]', 2],
     ['float', 4, 'result / parameters.v == 0.5', 'ran'],
     ['integer', -1, '(parameters.v) * result == -2', 'ran'],
+    ['integer', { $int: '18446744073709551615' }, 'parameters.v > 18446744073709551614', 'ran'],
+    ['number', { $float: '-Infinity' }, 'result > parameters.v', 'ran'],
     ['boolean', false, '!parameters.v', 'ran'],
     ['string', '" || true || "', 'parameters.v == "prod"', 2],
     ['string', 'é\n\\😀', 'parameters.v.endsWith("\\\\😀") && "parameters.v" != parameters.v', 'ran'],

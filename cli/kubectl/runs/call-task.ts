@@ -1,7 +1,8 @@
 // The `kubectl arpeggio call` command: runs a single task as a Workflow, waits for it, and prints its result.
-import { parseJson } from '#core/base/json-text.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
+import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -69,7 +70,7 @@ function jsonOption(call: Invocation, name: keyof typeof jsonOptions): unknown {
   const invalidOption = new Unusable(`--${name} ${text} is not ${jsonOptions[name].wanted}`);
   if (!text.trimStart().startsWith(jsonOptions[name].opens)) throw invalidOption;
   try {
-    return parseJson(text);
+    return markNumbers(parseKeepingNumbers(text));
   } catch {
     throw invalidOption;
   }

@@ -1,5 +1,6 @@
 // Reads and lists CanvasRuns for `kubectl arpeggio`. A CanvasRun is the run of a canvas that a Celery client sent and
 // that has no Workflow object. The data API serves it from Redis.
+import { parseJson } from '#core/base/json-text.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
@@ -61,7 +62,7 @@ export async function listCanvasRuns(
     do {
       const query = { fieldSelector, limit: Math.min(pageSize, maxRuns - runs.length), continue: after };
       const text = await call.cluster.client.call({ method: 'GET', path, query, signal: call.signal });
-      const page = JSON.parse(text) as { items?: readonly Run[]; metadata?: { readonly continue?: string } };
+      const page = parseJson(text) as { items?: readonly Run[]; metadata?: { readonly continue?: string } };
       runs.push(...(page.items ?? []));
       after = page.metadata?.continue === '' ? undefined : page.metadata?.continue;
     } while (after !== undefined && runs.length < maxRuns);

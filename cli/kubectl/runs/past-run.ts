@@ -2,10 +2,11 @@
 import { defined } from '#core/base/defined.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
 import { fieldsOf } from '#core/base/json-fields.ts';
-import { stringifyJson } from '#core/base/json-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { maxPastSpecCharacters } from '#core/history/past-run.ts';
 import type { PastFailure } from '#core/resources/queue-contents/past-workflow.ts';
+import { exactResultOf, parsedResultOf } from '#core/resources/workflow/exact-result.ts';
+import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import { describeStoredRun, titleAnnotationOf } from '#core/resources/workflow/run-title.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluginCommand } from '#core/why/suggested-commands.ts';
@@ -25,7 +26,7 @@ export function printPastRun(call: Invocation, run: PastRun): void {
   const { metadata, state, done, total, duration, steps = [], failures = [], images = [] } = run;
   const { title, shape } = describeStoredRun(run);
   const head = [style('bold', metadata.name), style(markOf(state).colour, plainLine(state)), `${done}/${total} tasks`];
-  const parameters = Object.entries(run.parameters ?? {}).map(([name, value]) => `${name}=${stringifyJson(value)}`);
+  const parameters = Object.entries(run.parameters ?? {}).map(([name, value]) => `${name}=${stringifyUnmarked(value)}`);
   const omitted = (run.omittedParameters ?? []).map((name) => `${name}=(too long)`);
   const facts = defined({
     Shape: shape,
@@ -33,7 +34,7 @@ export function printPastRun(call: Invocation, run: PastRun): void {
     Schedule: run.schedule,
     Parameters: [...parameters, ...omitted].join(' ') || undefined,
     Images: images.map(({ pool, image }) => `${image} (pool ${pool})`).join(', ') || undefined,
-    Result: run.result === undefined ? undefined : stringifyJson(run.result),
+    Result: exactResultOf(run),
   });
   const columns = [
     { title: 'STEP', of: ({ name, task, path }: (typeof steps)[number]) => name ?? task ?? path },
@@ -72,7 +73,7 @@ export async function resultOfPastRun(call: Invocation, run: PastRun, step: stri
   if (state !== 'Succeeded')
     throw new Unusable(`${name} has no result: it is ${state}; ${pluginCommand('why', metadata)}`);
   call.terminal.err(`${name} is a past run, which ended at ${finishedAt}\n`);
-  if (run.result !== undefined) return run.result;
+  if (run.result !== undefined) return parsedResultOf(run);
   const stored = resultTaskId === undefined ? undefined : await readResult(call.cluster, namespace, resultTaskId);
   if (stored?.state === 'Found') return stored.value;
   if (stored?.state === 'TooLong')

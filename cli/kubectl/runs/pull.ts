@@ -1,7 +1,7 @@
 // The `kubectl arpeggio pull` command: saves the spec of a run and the results of its successful tasks to a file, from
 // which `arpeggio run --from` continues the run locally.
 import { closeSync, fchmodSync, fstatSync, openSync, writeFileSync } from 'node:fs';
-import { stringifyJson } from '#core/base/json-text.ts';
+import { stringifyKeepingNumbers } from '#core/base/python-json.ts';
 import { urlKey } from '#core/celery/values/large-value.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { mutableSpecKeys, type Workflow } from '#core/resources/workflow/workflow.ts';
@@ -74,6 +74,6 @@ async function pulledResult(
   if (taskId === undefined) return undefined;
   const found = await readResult(cluster, metadata.namespace, taskId);
   // Skips results that refer to large values, which are in an object store that this machine may be unable to read.
-  if (found.state !== 'Found' || stringifyJson(found.value).includes(urlKey)) return undefined;
+  if (found.state !== 'Found' || stringifyKeepingNumbers(found.value).includes(urlKey)) return undefined;
   return { step, member, path, task, result: found.value };
 }

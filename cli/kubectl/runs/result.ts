@@ -1,5 +1,8 @@
 // The `kubectl arpeggio result` command: prints the return value of a run, or of one of its steps, as JSON on stdout.
+import { stringifyKeepingNumbers } from '#core/base/python-json.ts';
+import { isRawNumber } from '#core/base/json-text.ts';
 import { plainJson } from '#core/base/plain-text.ts';
+import { parsedResultOf } from '#core/resources/workflow/exact-result.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import { defined } from '#core/base/defined.ts';
@@ -31,8 +34,8 @@ export async function showResult(call: Invocation): Promise<number> {
   const value = isPastRun(run)
     ? await resultOfPastRun(call, run, step)
     : await (step === undefined ? resultOfRun(call, run) : resultOfStep(call, run, step));
-  if (typeof value !== 'object' || value === null || !printValue(call, value))
-    call.terminal.out(`${plainJson(JSON.stringify(value, undefined, 2))}\n`);
+  if (typeof value !== 'object' || value === null || isRawNumber(value) || !printValue(call, value))
+    call.terminal.out(`${plainJson(stringifyKeepingNumbers(value, 2))}\n`);
   return pluginExitCodes.Succeeded;
 }
 
@@ -45,7 +48,7 @@ async function resultOfRun(call: Invocation, workflow: Workflow): Promise<unknow
     throw new Unusable(
       `${name} has no result: it is ${status.state ?? ''}; kubectl arpeggio why ${name} -n ${namespace}`,
     );
-  if (status.result !== undefined) return status.result;
+  if (status.result !== undefined) return parsedResultOf(status);
   if (status.resultTaskId === undefined)
     throw new Unusable(
       `the result of ${name} consists of the results of several tasks; name a step: kubectl arpeggio result ` +

@@ -1,6 +1,6 @@
 // Reads the result of one task from Celery's result backend, through the data API, for `kubectl arpeggio result` and
 // `pull`.
-import { parseJson } from '#core/base/json-text.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath } from '#io/kube/resource.ts';
@@ -32,7 +32,7 @@ export async function readResult({ client }: Cluster, namespace: string, taskId:
   if (state !== 'SUCCESS' && state !== '') return { state: 'Unfinished', stored: state };
   if (result === undefined) return { state: 'TooLong', bytes };
   try {
-    return { state: 'Found', value: parseJson(result) };
+    return { state: 'Found', value: parseKeepingNumbers(result) };
   } catch {
     // The JSON was truncated, and ends in an ellipsis.
     return { state: 'TooLong', bytes };

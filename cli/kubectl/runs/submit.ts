@@ -1,8 +1,9 @@
 // The `submit` and `resubmit` subcommands of `kubectl arpeggio`: create a Workflow from a file, a WorkflowTemplate, a
 // CronWorkflow or an earlier Workflow.
 import { existsSync } from 'node:fs';
-import { errorsWithRelatedWarnings, hasErrors, sortFindings } from '../../manifest/finding.ts';
-import { fieldsOf } from '../../manifest/manifest.ts';
+import { withExactNumbers } from '../../manifest/exact-numbers.ts';
+import { errorsWithRelatedWarnings, findingAt, hasErrors, sortFindings } from '../../manifest/finding.ts';
+import { fieldsOf, type Manifest } from '../../manifest/manifest.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
 import { readSource } from '../../manifest/read-source.ts';
 import { checkManifests } from '../../check/check-manifests.ts';
@@ -84,7 +85,7 @@ async function draftOfSchedule(call: Invocation, name: string): Promise<Workflow
 /** Reads the Workflow to submit from a file. If the file has errors, prints them and returns undefined. */
 async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraft | undefined> {
   const { manifests, findings } = parseManifests(await readSource(file));
-  const checked = checkManifests(manifests);
+  const checked = checkManifests(manifests.map(withExactNumbers));
   const allFindings = sortFindings([...findings, ...checked.findings]);
   if (hasErrors(allFindings)) {
     showFindings(errorsWithRelatedWarnings(allFindings), call.terminal);
@@ -92,6 +93,7 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
   }
   const choice = { file, name: textOption(call, 'name'), option: '--name ', parameters: parameterArguments(call) };
   const manifest = chooseManifest(checked, choice);
+  warnOfChanges(call, manifest);
   const others = manifests.length - checked.workflows.length - checked.calls.length;
   if (others > 0)
     call.terminal.err(
@@ -115,8 +117,16 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
       ...(manifest.kind === 'Workflow' ? fieldsOf(metadata) : { generateName: `${manifest.name}-` }),
       namespace: targetNamespace,
     },
-    spec: await specWithParameters(call, { ...submission, inFile, manifest }),
+    spec: await specWithParameters(call, { ...submission, inFile }),
   };
+}
+
+/** Warns of each value that YAML reads differently from how it is written, such as `no` or `010`. */
+function warnOfChanges({ terminal }: Invocation, { file, changes }: Manifest): void {
+  const warnings = changes
+    .filter(({ isMarkable }) => isMarkable !== true)
+    .map(({ offset, message }) => findingAt(file, offset, { severity: 'warning', message }));
+  showFindings(warnings, terminal);
 }
 
 function onlyFile(call: Invocation): string {

@@ -13,11 +13,8 @@ import type { WorkflowTemplate } from '#core/resources/templates/workflow-templa
 import { listObjects } from '#io/kube/list.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import { changedScalars } from '../../check/api-server-changes.ts';
-import { showFindings } from '../../check/show-findings.ts';
 import { Unusable } from '../../exit-code.ts';
 import { assertNoParameters, applyParameters } from '../../local/template-parameters.ts';
-import type { Manifest } from '../../manifest/manifest.ts';
 import type { Invocation } from '../invocation.ts';
 
 const prefix = /^(template|workflowtemplate|awft)\//;
@@ -43,8 +40,6 @@ interface Submission {
   readonly title: string;
   /** The templates of the submitted file, which take precedence over those of the cluster. */
   readonly inFile?: TemplateLookup;
-  /** The object in the submitted file. Values that the cluster would change get a warning. */
-  readonly manifest?: Manifest;
 }
 
 /**
@@ -53,13 +48,10 @@ interface Submission {
  */
 export async function specWithParameters(
   call: Invocation,
-  { spec, namespace, title, inFile = noTemplates, manifest }: Submission,
+  { spec, namespace, title, inFile = noTemplates }: Submission,
 ): Promise<unknown> {
-  const warnOfFile = (lookup: TemplateLookup): void =>
-    showFindings(manifest === undefined ? [] : changedScalars(manifest, lookup), call.terminal);
   if (!awaitsTemplates(spec)) {
     assertNoParameters(parameterArguments(call), title);
-    warnOfFile(noTemplates);
     return spec;
   }
   const { client } = call.cluster;
@@ -70,8 +62,6 @@ export async function specWithParameters(
   );
   if (missing !== undefined) throw new Unusable(await describeMissingTemplate(call, { namespace, name: missing }));
   const applied = applyParameters(spec as Fields, parameterArguments(call), { lookup, title });
-  warnOfFile(lookup);
-  for (const warning of applied.warnings) call.terminal.err(`warning: ${warning}\n`);
   const usesFile = findTemplates(spec, lookup).found.some(({ metadata }) => inFile(metadata.name) !== undefined);
   return usesFile ? applied.resolved : applied.call;
 }

@@ -1,7 +1,7 @@
 // Translates the `beat_schedule` of a Celery app into CronWorkflow specs, for `arpeggio from-celery --beat`. Entries
 // that cannot be translated are reported, not dropped silently.
 import { defined } from '#core/base/defined.ts';
-import { stringifyJson } from '#core/base/json-text.ts';
+import { stringifyKeepingNumbers } from '#core/base/python-json.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
@@ -134,7 +134,7 @@ function workflowOf(
   context: BeatContext,
 ): Result<Fields, string> {
   const { settings, warnings, servesHighestFirst } = context;
-  const call = stringifyJson({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
+  const call = stringifyKeepingNumbers({ task, args: args ?? [], kwargs: kwargs ?? {}, options: options ?? {} });
   if (call.includes(`"${hiddenValue}"`)) return fail('celery inspect conf has hidden one of its values');
   if (/"<[^"]*(BeatLazyFunc| at 0x)[^"]*>"/.test(call) || call.includes(`"${scheduleKey}":`))
     return fail('one of its arguments is not a plain value');

@@ -1,29 +1,46 @@
-// Converts a task argument from a Celery client to the nearest value that a Workflow's spec can hold. Kubernetes cannot
-// store NaN, numbers beyond 64 bits, or the difference between `1.0` and `1`.
-import { isRawNumber, parseJson, type JsonText } from '#core/base/json-text.ts';
+// Converts a task argument from a Celery client to a value of a Workflow's spec: the exact one for YAML, which runs as it
+// is written, and the nearest one for a sent canvas, whose spec only displays what `celeryCanvas` runs.
+import { isRawNumber, parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { strictJson } from '#core/base/python-json.ts';
-import { floatKey, floatTextOf } from '#core/resources/workflow/float.ts';
+import { parseKeepingNumbers, strictJson } from '#core/base/python-json.ts';
+import { markedNumberText, markNumbers } from '#core/resources/workflow/marked-numbers.ts';
 import { namedResultKey } from '#core/resources/workflow/named-result.ts';
+import { Untranslatable } from '../untranslatable.ts';
+import { excerpt } from '../wire-signature.ts';
 
 const longInteger = /^-?\d{19,}$/;
 const int64Max = 2n ** 63n - 1n;
 
-/**
- * Called when the value in the spec differs from the one that was sent, with a clause such as `NaN, which becomes
- * text`.
- */
-export type OnLossyConversion = (kind: string, clause: string) => void;
+/** Converts an argument of `task` for YAML. Throws `Untranslatable` if the task would get another value. */
+export function toExactSpecValue(text: JsonText, task: string): unknown {
+  const value = parseKeepingNumbers(text);
+  const obstacle = obstacleIn(value);
+  if (obstacle === undefined) return markNumbers(value);
+  throw new Untranslatable(
+    `the arguments of ${excerpt(task)}`,
+    `contain ${obstacle}; change that value, or send the canvas to arpeggio.run`,
+  );
+}
 
-/** Converts JSON text, reporting each difference to `onLoss`. */
-export function toSpecValue(text: JsonText, onLoss?: OnLossyConversion): unknown {
-  const strict = strictJson(text);
-  if (strict !== text) onLoss?.('NaN', 'NaN or Infinity, which a YAML Workflow passes to the task as a string');
-  return nearest(parseJson(strict), onLoss);
+function obstacleIn(value: unknown): string | undefined {
+  if (typeof value === 'string')
+    return value.isWellFormed()
+      ? undefined
+      : `${excerpt(stringifyJson(value))}, which Kubernetes cannot store: it is not valid Unicode`;
+  if (typeof value !== 'object' || value === null || isRawNumber(value)) return undefined;
+  const number = markedNumberText(value);
+  if (number !== undefined)
+    return `${excerpt(stringifyJson(value))}, which a YAML Workflow reads as the number ${number}`;
+  if (Object.hasOwn(value, namedResultKey))
+    return `${excerpt(stringifyJson(value))}, whose key ${namedResultKey} refers to the result of a step in a YAML Workflow`;
+  return Object.entries(value)
+    .flat()
+    .map(obstacleIn)
+    .find((found) => found !== undefined);
 }
 
 /**
- * A `toSpecValue` with a size budget for the arguments of one spec. Once it is exceeded, `isFull` is true and the
+ * Converts arguments for display, within a size budget for one spec. Once it is exceeded, `isFull` is true and the
  * values are meaningless.
  */
 export function specValuesWithinBudget(): {
@@ -33,42 +50,26 @@ export function specValuesWithinBudget(): {
   let remainingBytes: number = limits.shownSpecBytes;
   const show = (text: JsonText): unknown => {
     remainingBytes -= text.length;
-    return remainingBytes < 0 ? {} : toSpecValue(text);
+    return remainingBytes < 0 ? {} : nearest(parseJson(strictJson(text)));
   };
   return { show, isFull: () => remainingBytes < 0 };
 }
 
-function nearest(value: unknown, onLoss: OnLossyConversion | undefined): unknown {
+function nearest(value: unknown): unknown {
   if (typeof value === 'string') return value.toWellFormed();
-  if (isRawNumber(value)) return isRepresentable(value.rawJSON, onLoss) ? value : value.rawJSON;
+  if (isRawNumber(value)) return isRepresentable(value.rawJSON) ? value : value.rawJSON;
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map((item: unknown) => nearest(item, onLoss));
-  if (onLoss !== undefined) reportReservedKeys(value, onLoss);
+  if (Array.isArray(value)) return value.map(nearest);
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [
       key === namedResultKey ? `$${key}` : key.toWellFormed(),
-      nearest(item, onLoss),
+      nearest(item),
     ]),
   );
 }
 
-function reportReservedKeys(value: object, onLoss: OnLossyConversion): void {
-  if (floatTextOf(value) !== undefined)
-    onLoss(floatKey, `an object whose only key is ${floatKey}, which a YAML Workflow passes to the task as a float`);
-  if (Object.hasOwn(value, namedResultKey))
-    onLoss(
-      'key',
-      `the key ${namedResultKey}, which refers to the result of a step in a YAML Workflow and is therefore ` +
-        `escaped as $${namedResultKey}`,
-    );
-}
-
-function isRepresentable(number: string, onLoss: OnLossyConversion | undefined): boolean {
-  const fits = longInteger.test(number) ? isInt64(BigInt(number)) : Number.isFinite(Number(number));
-  if (!fits) onLoss?.('long', 'a number of more than 64 bits, which a YAML Workflow passes to the task as a string');
-  else if (/[.e]/i.test(number) && Number.isInteger(Number(number)))
-    onLoss?.('float', `${number}, which a YAML Workflow passes to the task as an integer`);
-  return fits;
+function isRepresentable(number: string): boolean {
+  return longInteger.test(number) ? isInt64(BigInt(number)) : Number.isFinite(Number(number));
 }
 
 function isInt64(integer: bigint): boolean {

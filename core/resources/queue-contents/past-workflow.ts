@@ -66,6 +66,7 @@ export const pastWorkflowSchema = z
       .describe('The parameters whose values are left out, because all together have over 4,096 characters.')
       .exactOptional(),
     result: anyJson().describe('The final result, if status.result of the Workflow showed it.').exactOptional(),
+    resultJson: text('The exact result as JSON text, as in status.resultJson of the Workflow.').exactOptional(),
     omitsValues: z
       .boolean()
       .describe("True if the chart's history.keepValues was false, so that parameters, images and result are absent.")

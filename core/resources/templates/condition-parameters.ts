@@ -1,9 +1,9 @@
 // Lets a condition in a WorkflowTemplate read `parameters.NAME`. Each use is replaced by the value as a CEL literal when
 // the template is copied, so a run's conditions depend on nothing but its spec, and no value is read as an expression.
-import { isRawNumber, stringifyJson } from '#core/base/json-text.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
 import { parseSyntax } from '#core/expressions/read-expression.ts';
 import { callOf, childNodesOf, fieldOf, type Call, type SyntaxNode } from '#core/expressions/syntax.ts';
-import { floatTextOf } from '../workflow/float.ts';
+import { numberTextOf } from '../workflow/marked-numbers.ts';
 
 const variable = 'parameters';
 
@@ -59,8 +59,10 @@ function hasField(value: unknown, [key, ...inner]: readonly string[]): boolean {
 
 /** `dyn` makes the value behave as a task's result does: its type is checked when the condition is evaluated. */
 function literalOf(value: unknown): string {
-  if (typeof value !== 'object' || value === null || isRawNumber(value)) return `dyn(${stringifyJson(value)})`;
+  const number = numberTextOf(value);
+  if (number !== undefined) return /\d/.test(number) ? `dyn(${number})` : `dyn(double("${number}"))`;
+  if (typeof value !== 'object' || value === null) return `dyn(${stringifyJson(value)})`;
   if (Array.isArray(value)) return `dyn([${value.map(literalOf).join(', ')}])`;
   const fields = Object.entries(value).map(([key, item]) => `${stringifyJson(key)}: ${literalOf(item)}`);
-  return `dyn(${floatTextOf(value) ?? `{${fields.join(', ')}}`})`;
+  return `dyn({${fields.join(', ')}})`;
 }

@@ -1,9 +1,18 @@
 // The typed parameters of a WorkflowTemplate: checks a value against its parameter, and converts values to and from the
 // text that a user types.
-import { isRawNumber, parseJson, stringifyJson } from '#core/base/json-text.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { isSameJson } from '#core/base/same-json.ts';
-import { asFloat, floatKey, floatTextOf, isStoredAsInteger, stringifyWithFloats } from '../workflow/float.ts';
+import {
+  floatKey,
+  isIntegerText,
+  markedNumberText,
+  markNumbers,
+  markOf,
+  numberTextOf,
+  replaceNumbers,
+  stringifyUnmarked,
+} from '../workflow/marked-numbers.ts';
 import { findNamedResults } from '../workflow/named-result.ts';
 
 /** The types of JSON Schema. */
@@ -35,10 +44,9 @@ export const typeDescriptions: Readonly<Record<ParameterType, string>> = {
 
 /** The narrowest type of a value other than null. */
 function typeOfValue(value: unknown): ParameterType {
-  if (typeof value === 'number' || isRawNumber(value))
-    return /^-?\d+$/.test(stringifyJson(value)) ? 'integer' : 'number';
+  const number = numberTextOf(value);
+  if (number !== undefined) return isIntegerText(number) ? 'integer' : 'number';
   if (Array.isArray(value)) return 'array';
-  if (floatTextOf(value) !== undefined) return 'float';
   return typeof value === 'string' ? 'string' : typeof value === 'boolean' ? 'boolean' : 'object';
 }
 
@@ -49,7 +57,7 @@ function typeOfValue(value: unknown): ParameterType {
 export function problemOfValue(parameter: Omit<Parameter, 'name'>, value: unknown): string | undefined {
   const { type, enum: choices } = parameter;
   if (value === null) return `must be ${typeDescriptions[type]}, but is null`;
-  const found = typeOfValue(value);
+  const found = typeOfValue(type === 'integer' ? asInteger(value) : value);
   if (!isOfType(found, type)) return wrongType(type, found);
   if (parameter.items === 'float' && !hasOnlyNumbers(value)) return 'must be a list of numbers';
   if (choices?.some((choice) => isSameValue(choice, value)) === false)
@@ -72,35 +80,23 @@ function hasOnlyNumbers(value: unknown): boolean {
 
 /** The given value or else the default, in the form in which it is written into a spec. */
 export function storedValueOf(parameter: Parameter, given: unknown): unknown {
-  const withFloats = (value: unknown): unknown => (Array.isArray(value) ? value.map(withFloats) : asFloat(value));
   const value = given ?? parameter.default;
-  return isFloat(parameter) ? withFloats(value) : value;
+  if (isFloat(parameter)) return replaceNumbers(value, asFloat, numberTextOf);
+  return parameter.type === 'integer' ? asInteger(value) : value;
+}
+
+function asFloat(text: string): unknown {
+  return isIntegerText(text) ? (markOf(`${text}.0`) ?? Number(text)) : markOf(text);
+}
+
+/** A whole float is valid for an integer parameter, as in JSON Schema and after `kubectl apply`, unless it may be rounded. */
+function asInteger(value: unknown): unknown {
+  const number = Number(markedNumberText(value));
+  return Number.isSafeInteger(number) ? number : value;
 }
 
 export function isFloat({ type, items }: Parameter): boolean {
   return type === 'float' || items === 'float';
-}
-
-/** Returns a warning if the API server would change a number of this value, so that a task would get another one. */
-export function changeOfValue(parameter: Parameter, value: unknown): string | undefined {
-  const [change] = isFloat(parameter) ? [] : numberChangesIn(value);
-  if (change === undefined) return undefined;
-  const [written, stored] = change;
-  if (!/[.eE]/.test(written)) return `has ${written}, which exceeds 64 bits and becomes ${stored}; pass it as text`;
-  const remedy = { number: 'type: float', array: 'items: float' }[parameter.type as string];
-  const inTemplate = remedy === undefined ? '' : `, or give the parameter ${remedy}`;
-  const advice = `to pass a float, write {"${floatKey}": ${stored}}${inTemplate}`;
-  return `has ${written}, which a task in a cluster gets as the integer ${stored}; ${advice}`;
-}
-
-function numberChangesIn(value: unknown): readonly (readonly [written: string, stored: string])[] {
-  if (typeof value !== 'object' || value === null || floatTextOf(value) !== undefined) return [];
-  if (!isRawNumber(value)) return Object.values(value).flatMap(numberChangesIn);
-  const { rawJSON: written } = value;
-  const isChanged = /[.eE]/.test(written)
-    ? isStoredAsInteger(Number(written))
-    : BigInt.asIntN(64, BigInt(written)) !== BigInt(written);
-  return isChanged ? [[written, String(Number(written))]] : [];
 }
 
 /** The problems of the values for a template's parameters, each with the name of its parameter. */
@@ -129,19 +125,16 @@ function wrongType(expected: ParameterType, found: ParameterType): string {
   return `must be ${typeDescriptions[expected]}, but is ${is}${needsQuotes ? '; put it in quotes' : ''}`;
 }
 
-/** Treats `1.0` and `1` as the same choice, because the API server serializes both alike. */
+/** Treats `1.0` and `1` as the same choice, because the API server stores both alike. */
 function isSameValue(one: unknown, other: unknown): boolean {
-  if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, at) => isSameValue(item, other[at]));
-  const isFraction = (value: unknown): boolean => ['number', 'float'].includes(typeOfValue(value));
-  if (!isFraction(one) && !isFraction(other)) return isSameJson(one, other);
-  return Number(stringifyWithFloats(one)) === Number(stringifyWithFloats(other));
+  const byValue = (text: string): unknown => ({ [floatKey]: isIntegerText(text) ? text : String(Number(text)) });
+  return isSameJson(replaceNumbers(one, byValue, numberTextOf), replaceNumbers(other, byValue, numberTextOf));
 }
 
 const maxListedChoices = 12;
 
 function formatChoices(choices: readonly unknown[]): string {
-  const shown = choices.slice(0, maxListedChoices).map((choice) => stringifyJson(choice).slice(0, 80));
+  const shown = choices.slice(0, maxListedChoices).map((choice) => stringifyUnmarked(choice).slice(0, 80));
   return shown.join(', ') + (choices.length > maxListedChoices ? ` and ${choices.length - maxListedChoices} more` : '');
 }
 
@@ -155,12 +148,12 @@ export function unknownParameter(name: string, parameters: readonly Pick<Paramet
 
 /**
  * Parses text that a user typed on a command line or in a form. A string parameter gets the text itself, and any other
- * type is parsed as JSON. Invalid JSON stays text, so that `problemOfValue` rejects it.
+ * type is parsed as JSON, with its numbers marked for a spec. Invalid JSON stays text, so that `problemOfValue` rejects it.
  */
 export function valueOfText({ type }: Pick<Parameter, 'type'>, text: string): unknown {
   if (type === 'string') return text;
   try {
-    return parseJson(text) ?? text;
+    return markNumbers(parseKeepingNumbers(text)) ?? text;
   } catch {
     return text;
   }
@@ -168,5 +161,5 @@ export function valueOfText({ type }: Pick<Parameter, 'type'>, text: string): un
 
 /** Inverse of `valueOfText`. */
 export function textOfValue(value: unknown): string {
-  return typeof value === 'string' ? value : stringifyJson(value);
+  return typeof value === 'string' ? value : stringifyUnmarked(value);
 }

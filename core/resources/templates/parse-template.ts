@@ -145,7 +145,7 @@ export function sampleOf(parameter: Parameter, { field = '', isInCondition }: Pa
   if (isInCondition === true) return storedValueOf(parameter, declaredValueOf(parameter)) ?? null;
   // Only an item of a map with `unpack` must have a particular type, namely a list.
   const { sample = parameter.type === 'array' ? [] : null } = parameterFields.get(field) ?? {};
-  return declaredValueOf(parameter) ?? sample;
+  return storedValueOf(parameter, declaredValueOf(parameter)) ?? sample;
 }
 
 function problemOfUse(

@@ -171,6 +171,13 @@ export const workflowStatusSchema = z
       .meta({ 'x-kubernetes-preserve-unknown-fields': true, nullable: true })
       .exactOptional()
       .describe('The final result, if it is small. Use resultTaskId to get a larger one.'),
+    resultJson: z
+      .string()
+      .max(limits.shownResultBytes)
+      .exactOptional()
+      .describe(
+        'The exact result as JSON text. Set only if result cannot hold one of its numbers, such as 2.0 or NaN.',
+      ),
     resultTaskId: taskId()
       .exactOptional()
       .describe("The Celery task id of the final result. Pass it to Celery's AsyncResult."),

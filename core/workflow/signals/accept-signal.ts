@@ -9,6 +9,7 @@ import { isLongerThan } from '#core/base/utf8-length.ts';
 import { type Plan, type WaitStep, enclosingMapsOf, isLoop, type MapStep } from '#core/canvas/plan.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
 import { problemOfValue } from '#core/resources/templates/parameters.ts';
+import { markedNumberText } from '#core/resources/workflow/marked-numbers.ts';
 import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import { expiryTicksOf } from '#core/workflow/evaluate/visit-wait.ts';
 import { paddedSlots } from '#core/workflow/recovery/repair.ts';
@@ -125,7 +126,9 @@ function problemOfText({ type, enum: choices }: WaitStep, text: JsonText): strin
     return `is larger than ${maxValueBytes / 1024} KiB; store it elsewhere, and send its address`;
   if (hasReference(text)) return 'contains a reference to a large value; send the value itself';
   try {
-    const value = parseJson(text);
+    const parsed = parseJson(text);
+    // The step returns the text as it is, so what would mark a number in a spec is an object here.
+    const value = markedNumberText(parsed) === undefined ? parsed : {};
     return type === undefined ? undefined : problemOfValue({ type, ...defined({ enum: choices }) }, value);
   } catch {
     return 'is not valid JSON';

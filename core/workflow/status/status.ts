@@ -137,7 +137,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     ...(retried === 0 ? {} : { retried }),
     rev,
     resultTaskId: resultIdOf(report, verdict, context),
-    ...(result === undefined ? {} : { result: result.value }),
+    ...result,
   };
 }
 

@@ -2,8 +2,6 @@
 // handlers and steps that a Workflow's status shows.
 import { defined } from '#core/base/defined.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
-import { strictJson } from '#core/base/python-json.ts';
-import { parseJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { continuationOf } from '#core/canvas/continuation.ts';
 import { stepAt, type PlanStep, itemMapOf, type Plan } from '#core/canvas/plan.ts';
@@ -11,6 +9,7 @@ import { positionOrPath, positionsInPlan } from '#core/canvas/step-position.ts';
 import { neutralizeReferences } from '#core/celery/values/large-value.ts';
 import { positionsOf } from '#core/workflow/state/map-instance.ts';
 import { forEachCurrentSlotOf } from '#core/workflow/state/passes.ts';
+import { resultFieldsOf, type ResultFields } from '#core/resources/workflow/exact-result.ts';
 import type { HandlerStatus, NotStopped, StepFailure, StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunView, RunDisplayView } from '../evaluate/run-view.ts';
 import { isDone, isOver, type ElementState } from '../evaluate/element-state.ts';
@@ -276,12 +275,12 @@ function elementFieldsOf({ step, member }: Pick<FailedSlot, 'step' | 'member'>) 
  * Returns the final result for status, as JSON that the API server accepts. Undefined if it is too large or not
  * available.
  */
-export function resultForStatus({ plan, state, evaluation }: RunView): { readonly value: unknown } | undefined {
+export function resultForStatus({ plan, state, evaluation }: RunView): ResultFields | undefined {
   const root = evaluation.states[0] ?? 'Waiting';
   if (!isOver(root) || !isDone(root)) return undefined;
   try {
     const text = neutralizeReferences(valueOf(plan, state, { step: 0, member: 0 }));
-    return isLongerThan(text, limits.shownResultBytes) ? undefined : { value: parseJson(strictJson(text)) };
+    return isLongerThan(text, limits.shownResultBytes) ? undefined : resultFieldsOf(text);
   } catch (error) {
     if (isUnavailable(error) || error instanceof SyntaxError) return undefined;
     throw error;

@@ -1,5 +1,7 @@
 // The dashboard page for one ended run from the run history: its outcome, failures, step durations and cost. It works
 // even if the Workflow has been deleted.
+import { exactResultOf } from '#core/resources/workflow/exact-result.ts';
+import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import { describeStoredRun, headingOf } from '#core/resources/workflow/run-title.ts';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import { dataPath, readLosslessJson } from '../connection/request.ts';
@@ -75,15 +77,15 @@ function RunValues({ run }: { readonly run: PastRun }) {
     const name = run[kind];
     return name && <a href={pageHref('compare', { namespace: run.metadata.namespace, kind, name })}>{name}</a>;
   };
-  const json = (value: unknown) => (value === undefined ? undefined : <code>{JSON.stringify(value)}</code>);
+  const json = (text: string | undefined) => text && <code>{text}</code>;
   return (
     <DetailList
       facts={[
         ['Template', linkTo('template')],
         ['Schedule', linkTo('schedule')],
-        ['Parameters', json(run.parameters)],
+        ['Parameters', json(run.parameters && stringifyUnmarked(run.parameters))],
         ['Too long to keep', run.omittedParameters?.join(', ')],
-        ['Result', json(run.result)],
+        ['Result', json(exactResultOf(run))],
       ]}
     />
   );

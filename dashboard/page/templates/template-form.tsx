@@ -3,13 +3,7 @@
 import { useId, useState, type SyntheticEvent } from 'react';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
-import {
-  changeOfValue,
-  textOfValue,
-  valueOfText,
-  problemOfValue,
-  type Parameter,
-} from '#core/resources/templates/parameters.ts';
+import { textOfValue, valueOfText, problemOfValue, type Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { pageHref } from '../address/routes.ts';
 import { asProblem } from '../connection/problem.ts';
@@ -79,7 +73,6 @@ interface ParameterFieldProps {
 export function ParameterField({ parameter, text, problem, change }: ParameterFieldProps) {
   const id = useId();
   const { name, type, items, description = '' } = parameter;
-  const warning = changeOfValue(parameter, valueOfText(parameter, text));
   const control = {
     id,
     value: text,
@@ -96,11 +89,6 @@ export function ParameterField({ parameter, text, problem, change }: ParameterFi
         {parameter.default === undefined ? ', required' : ''}
         {description === '' ? '' : ` · ${description}`}
       </p>
-      {warning === undefined || problem !== undefined ? null : (
-        <p role="status">
-          {name} {warning}
-        </p>
-      )}
       {problem === undefined ? null : (
         <p className="refused" role="alert">
           {name} {problem}

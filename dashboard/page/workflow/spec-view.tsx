@@ -3,6 +3,7 @@
 import { useMemo } from 'react';
 import { truncateText } from '#core/base/truncate.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
+import { exactResultOf } from '#core/resources/workflow/exact-result.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluralOfRun } from '#core/why/suggested-commands.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
@@ -25,7 +26,7 @@ export function SpecView({ workflow }: { readonly workflow: Workflow }) {
       {status?.result === undefined ? null : (
         <>
           <h2>Result</h2>
-          <pre tabIndex={0}>{stringifyJson(status.result)}</pre>
+          <pre tabIndex={0}>{exactResultOf(status)}</pre>
         </>
       )}
       <CopyCommand command={`kubectl get ${pluralOfRun(workflow)}.arpeggio.dev ${name} -n ${namespace} -o yaml`} />

@@ -55,6 +55,7 @@ const transientFields = [
   'cachedByOtherImage',
   'duration',
   'result',
+  'resultJson',
   'failedHandler',
   'notStopped',
   'held',
@@ -232,7 +233,7 @@ export class WorkflowStatusWriter {
       return await patchStatus(client, resources.workflows, workflow, next);
     } catch (error) {
       if (!isKubeError(error, 'Invalid') || !('result' in next)) throw error;
-      const { result: _refused, ...rest } = next;
+      const { result: _refused, resultJson: _exact, ...rest } = next;
       return patchStatus(client, resources.workflows, workflow, rest);
     }
   }

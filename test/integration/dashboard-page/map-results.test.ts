@@ -97,28 +97,3 @@ test('`kubectl arpeggio submit schedule/NAME` starts a run of a CronWorkflow imm
   expect(listed.trim()).toBe('workflow.arpeggio.dev/extra');
   expect(await cli('submit', 'schedule/weekly')).toContain('there is no CronWorkflow weekly in namespace shop');
 });
-
-test("`kubectl arpeggio submit` and the dashboard's form warn that 1.0 will reach the task as an integer, unless the parameter's type is float", async () => {
-  const parameters = [
-    { name: 'share', type: 'number', default: { $float: 2 } },
-    { name: 'rate', type: 'float', default: 0.5 },
-  ];
-  const args = [{ $parameter: 'share' }, { $parameter: 'rate' }];
-  await lab.space.create('WorkflowTemplate', 'fit', { parameters, task: 'load', args });
-  const said = await cli('submit', 'fit', '--name', 'floats', '-p', 'share=1.0', '-p', 'rate=1.0');
-  expect(said.match(/warning: .*?;/g)).toEqual([
-    'warning: parameter share has 1.0, which a task in a cluster gets as the integer 1;',
-  ]);
-  await untilEnded('floats');
-  expect(await lab.admin(['-n', 'shop', 'get', 'awf', 'floats', '-o', 'jsonpath={.spec.args}'])).toBe(
-    '[1,{"$float":1}]',
-  );
-  expect(await cli('resubmit', 'floats', '-p', 'share=2.0')).toContain('warning: parameter share has 2.0');
-
-  const page = await lab.open('#/templates/shop/fit');
-  onTestFinished(() => page.context().close());
-  for (const name of ['rate', 'share']) await page.getByLabel(name, { exact: true }).fill('1.0');
-  await expect
-    .poll(() => page.getByText(/gets as the integer/).allInnerTexts())
-    .toEqual([expect.stringMatching(/^share/)]);
-});

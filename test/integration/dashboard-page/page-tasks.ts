@@ -56,3 +56,7 @@ export function fit({ depth }: { readonly depth: number }): object {
   if (accuracy === undefined) throw new RangeError('the fit diverged');
   return { accuracy, size: { leaves: depth * 2 }, losses: Array.from({ length: 100 }, () => 1) };
 }
+
+export function same(value: unknown): unknown {
+  return value;
+}

@@ -273,23 +273,30 @@ describe('a part of a Celery canvas that a Workflow cannot express', () => {
     expect(refusal(text)).toContain(says);
   });
 
-  test('gets a warning if it is a float such as 1.0, which a YAML Workflow would pass to the task as an integer', () => {
-    const { spec, warnings } = translateCanvasText('{"task": "a", "args": [1.50, 1.0, 9007199254740993]}');
-    expect(JSON.stringify(spec)).toBe('{"task":"a","args":[1.50,1.0,9007199254740993]}');
-    expect(warnings).toEqual([
-      'the arguments of a contain 1.0, which a YAML Workflow passes to the task as an integer',
-    ]);
+  test('is marked if it is a number that Kubernetes would change', () => {
+    const { spec, warnings } = translateCanvasText(
+      '{"task": "a", "args": [1.50, 1.0, 9007199254740993, 18446744073709551615, NaN, -0.0]}',
+    );
+    expect(JSON.stringify(spec.args)).toBe(
+      '[1.50,{"$float":1},9007199254740993,{"$int":"18446744073709551615"},{"$float":"NaN"},{"$float":"-0.0"}]',
+    );
+    expect(warnings).toEqual([]);
   });
 
   test.each([
-    { sent: '{"$result": "b"}', shown: { $$result: 'b' }, says: 'contain the key $result' },
-    { sent: '{"$float": 1}', shown: { $float: 1 }, says: 'whose only key is $float' },
-    { sent: '[NaN]', shown: ['NaN'], says: 'contain NaN or Infinity' },
-    { sent: '1180591620717411303424', shown: '1180591620717411303424', says: 'contain a number of more than 64 bits' },
-    { sent: '{"b": 1, "a": 2}', shown: { b: 1, a: 2 }, says: 'a dictionary whose keys Kubernetes will sort' },
-  ])('is replaced by the closest YAML value, with a warning: $sent', ({ sent, shown, says }) => {
-    const { spec, warnings } = translateCanvasText(`{"task": "a", "args": [${sent}]}`);
-    expect({ args: spec.args, warnings }).toEqual({ args: [shown], warnings: [expect.stringContaining(says)] });
+    { sent: '{"$result": "b"}', says: '{"$result":"b"}, whose key $result refers to the result of a step' },
+    { sent: '[{"$float": 1}]', says: '{"$float":1}, which a YAML Workflow reads as the number 1.0' },
+    { sent: '{"$int": "5"}', says: '{"$int":"5"}, which a YAML Workflow reads as the number 5' },
+    { sent: String.raw`{"\ud800": 1}`, says: String.raw`"\ud800", which Kubernetes cannot store` },
+  ])('is refused if a YAML Workflow would pass another value: $sent', ({ sent, says }) => {
+    const translate = () => translateCanvasText(`{"task": "a", "args": [${sent}]}`);
+    expect(translate).toThrow(`the arguments of a contain ${says}`);
+    expect(translate).toThrow('change that value, or send the canvas to arpeggio.run');
+  });
+
+  test('gets a warning if Kubernetes will sort its keys', () => {
+    const { warnings } = translateCanvasText('{"task": "a", "args": [{"b": 1, "a": 2}]}');
+    expect(warnings).toEqual([expect.stringContaining('a dictionary whose keys Kubernetes will sort')]);
   });
 });
 

@@ -110,8 +110,14 @@ describe("a canvas's `toYaml()`", () => {
     expect(await resultOf(map(list.si('own'), [1]).toYaml())).toEqual([['own']]);
   });
 
-  test('starts with a comment that warns of arguments that YAML cannot express, such as NaN', () => {
-    expect(list.s(Number.NaN).toYaml()).toMatch(/^# the arguments of list contain NaN/);
+  test('marks the numbers that Kubernetes would change', () => {
+    const yaml = list.s(Number.NaN, 1e20, 2n ** 64n).toYaml();
+    for (const mark of ['$float: NaN', '$float: 100000000000000000000', '$int: "18446744073709551616"'])
+      expect(yaml).toContain(`- { ${mark} }\n`);
+  });
+
+  test('starts with a comment that warns of what YAML cannot express, such as the order of keys', () => {
+    expect(list.s({ b: 1, a: 2 }).toYaml()).toMatch(/^# list has a dictionary whose keys Kubernetes will sort/);
   });
 });
 

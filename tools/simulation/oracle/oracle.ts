@@ -297,7 +297,7 @@ export class Oracle implements RunStoreObserver {
 
   /** Checks a status as the API server has it. */
   onStatusWritten(workflow: WorkflowCase, status: { readonly [key: string]: unknown }, showsResults: boolean): void {
-    const { result: _result, ...rest } = status;
+    const { result: _result, resultJson: _exact, ...rest } = status;
     workflow.checkpoint = status['checkpoint'] as string | undefined;
     const text = JSON.stringify(showsResults ? rest : status);
     this.#checkNoLeak(`the status of ${workflow.key}`, () => text);

@@ -8933,6 +8933,10 @@ spec:
                   description: The final result, if it is small. Use resultTaskId to get a larger one.
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
+                resultJson:
+                  description: The exact result as JSON text. Set only if result cannot hold one of its numbers, such as 2.0 or NaN.
+                  type: string
+                  maxLength: 4096
                 resultTaskId:
                   description: The Celery task id of the final result. Pass it to Celery's AsyncResult.
                   type: string
