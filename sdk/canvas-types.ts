@@ -143,7 +143,7 @@ type ReceivedObject<T> = T extends Uint8Array | Uint8ClampedArray | ArrayBuffer 
   : T extends ArrayBufferView
     ? (T extends BigInt64Array | BigUint64Array ? bigint | number : number)[]
     : T extends { toJSON(): infer Json }
-      ? Received<Json>
+      ? Json
       : T extends ReadonlyMap<unknown, infer Value>
         ? Record<string, Received<Value, undefined>>
         : T extends ReadonlySet<infer Item>

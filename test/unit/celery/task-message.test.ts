@@ -38,6 +38,11 @@ describe('a Celery task message that Arpeggio encodes', () => {
   test('keeps numbers in its arguments exactly as written', () =>
     expect(decoded(encodeTaskMessage(draft)).argsText).toBe(draft.argsText));
 
+  test('keeps numbers in its stamps exactly as written', () => {
+    const stamps = '{"order":[1234567890123456789,1.0]}' as JsonText;
+    expect(decoded(encodeTaskMessage({ ...draft, stamps })).stamps).toBe(stamps);
+  });
+
   test('keeps non-ASCII characters in its arguments', () => {
     const { kwargsText } = decoded(encodeTaskMessage(draft));
     expect(JSON.parse(kwargsText.replace('NaN', '0'))).toEqual({ name: 'größe \u{1f600}', nan: 0 });

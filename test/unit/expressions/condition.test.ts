@@ -39,6 +39,8 @@ describe("a step's `when` condition in CEL", () => {
     { when: 'type(result) == int', given: { result: '1' }, holds: true },
     { when: 'result == 9007199254740993', given: { result: '9007199254740993' }, holds: true },
     { when: 'result == 9007199254740993', given: { result: '9007199254740992' }, holds: false },
+    { when: 'result == 1234567890123456800', given: { result: '1234567890123456800' }, holds: true },
+    { when: 'type(result) == double', given: { result: '1e+21' }, holds: true },
     { when: 'result > 9223372036854775807', given: { result: '9223372036854775808' }, holds: true },
     { when: 'result.loss != result.loss', given: { result: '{"loss":NaN}' }, holds: true },
     { when: 'result.loss > 1e300', given: { result: '{"loss":Infinity}' }, holds: true },

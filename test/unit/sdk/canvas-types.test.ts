@@ -70,6 +70,7 @@ test('the TypeScript SDK infers the exact result types of chains, groups and map
   expectTypeOf(outputOf(add.chunks([[1, 2]], 1))).toEqualTypeOf<number[][]>();
   expectTypeOf(outputOf(app.task('any').s(1, 'a'))).toEqualTypeOf<unknown>();
   expectTypeOf(outputOf(tree.s())).toExtend<Json>();
+  expectTypeOf(outputOf(app.task<() => bigint>('id').s())).toEqualTypeOf<bigint | number>();
   expectTypeOf(() => show.delay(1)).returns.toEqualTypeOf<Promise<AsyncResult<string>>>();
   expectTypeOf(() => app.send(add.s(1, 2))).returns.toEqualTypeOf<Promise<AsyncResult<number>>>();
   expect(Object.keys(app.tasks(tasks))).not.toContain('notATask');

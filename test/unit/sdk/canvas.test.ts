@@ -200,3 +200,8 @@ test("a call option that is undefined does not override the task's own option", 
   const { urgent } = app.tasks({ urgent: task({ priority: 8 }, () => 1) }, { priority: undefined });
   expect(contentsOf(urgent.s(), 'the task').node.options).toEqual({ priority: 8 });
 });
+
+test('keyword arguments and headers that would be sent empty are refused', () => {
+  expect(() => list.s().kwargs(new Map([['a', 1]]) as never)).toThrow('keyword arguments or headers are a Map');
+  expect(() => app.task('list', { headers: new Headers({ a: 'b' }) as never })).toThrow('give an object');
+});

@@ -3,7 +3,11 @@ import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
+import { encodeBinaryValue } from '#core/celery/values/binary-value.ts';
+import { exceptionRepr } from '#core/celery/results/exception.ts';
+import { formatLogLine } from '#worker/logs/format-log-line.ts';
 import { EncodeError, encodeValue } from '#worker/tasks/values/encode-value.ts';
+import { storedValueAsJson } from '#worker/tasks/values/tensors.ts';
 import { decodeValue } from '#worker/tasks/values/typed-value.ts';
 import { valueArbitrary } from '../../support/random-values.ts';
 
@@ -198,5 +202,23 @@ describe('a number in an argument', () => {
       expect(decodeValue(encodeValue(value))).toEqual(value);
     });
     fc.assert(property, { numRuns: 1_000 });
+  });
+});
+
+describe('a large integer keeps all its digits', () => {
+  test("in a task's log", () => {
+    expect(formatLogLine('info', 'got', { order: { id: 2n ** 60n } })).toContain('order={"id":1152921504606846976}');
+  });
+
+  test("in the text of a Celery task's error", () => {
+    const messageText = '[1234567890123456789, 1.0]' as JsonText;
+    expect(exceptionRepr({ type: 'KeyError', messageText, module: '' })).toBe('KeyError(1234567890123456789, 1.0)');
+  });
+
+  test('when a binary result is shown as JSON', () => {
+    const valueText = '[1234567890123456789,1.0,NaN,{"$tensor":"0"}]' as JsonText;
+    const tensors = [{ dtype: 'U8', shape: [1], data: Uint8Array.of(7) }] as const;
+    const content = encodeBinaryValue({ valueText, key: '$tensor', tensors });
+    expect(storedValueAsJson(content)).toBe('[1234567890123456789,1.0,NaN,[7]]');
   });
 });
