@@ -3,7 +3,6 @@
 import { randomUUID } from 'node:crypto';
 import type { ContextManager, TextMapPropagator } from '@opentelemetry/api';
 import { defined } from '#core/base/defined.ts';
-import { strictJson } from '#core/base/python-json.ts';
 import { isClientHeader } from '#core/celery/headers/client-headers.ts';
 import { traceHeadersOf, traceparentHeader } from '#core/telemetry/trace.ts';
 import { encodeValue } from '#worker/tasks/values/encode-value.ts';
@@ -80,8 +79,7 @@ export class Client {
     assertNonEmptyString(template, 'the name of the template');
     const { taskId, ...run } = options;
     const text = encodeValue(parameters);
-    if (!text.startsWith('{') || strictJson(text) !== text)
-      throw new TypeError(`the parameters are ${formatValue(parameters)}; give an object without NaN and Infinity`);
+    if (!text.startsWith('{')) throw new TypeError(`the parameters are ${formatValue(parameters)}; give an object`);
     const sending = { what: { template, parameters: text }, run: checkedRun(run) };
     return (await this.#send(sending, checkedCall(defined({ taskId })).taskId)) as AsyncResult<Value>;
   }

@@ -2,8 +2,11 @@
 // text, a file URL, an object or a client canvas.
 import { readFileSync, statSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { fieldsOf } from '#core/base/json-fields.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
+import { parseKeepingNumbers, pythonNumber, stringifyPythonJson, type Replacer } from '#core/base/python-json.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
+import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';
 import { checkManifests, type CheckResult, type CheckedWorkflow } from '../check/check-manifests.ts';
 import type { KnownTasks } from '../check/check-tasks.ts';
 import { chooseWorkflow, type WorkflowSelector } from '../local/choose-workflow.ts';
@@ -38,7 +41,12 @@ export function readWorkflow(
       errors.map(given instanceof URL || typeof given === 'string' ? formatFinding : formatWithoutPosition).join('\n'),
     );
   return {
-    workflow: chooseWorkflow(checked, { ...choice, file: file.name, option: 'the option name: ' }),
+    workflow: chooseWorkflow(checked, {
+      ...choice,
+      parameters: withMarkedNumbers(choice.parameters ?? {}),
+      file: file.name,
+      option: 'the option name: ',
+    }),
     queues: checked.queues,
   };
 }
@@ -54,7 +62,19 @@ function sourceOf(given: GivenWorkflow): SourceFile {
       ? given
       : { apiVersion, kind: 'Workflow', metadata: { name: 'workflow' }, spec: given };
   // JSON is valid YAML. Serialising the object gives it the same checks and number handling as a file.
-  return { name: 'workflow', text: stringifyJson(object) };
+  return { name: 'workflow', text: stringifyJson(isSent(object) ? object : withMarkedNumbers(object)) };
+}
+
+/** The spec of a client's canvas only shows the arguments that are in `celeryCanvas`, and must match them. */
+function isSent(manifest: object): boolean {
+  return 'celeryCanvas' in fieldsOf(fieldsOf(manifest)['spec']);
+}
+
+/** Marks a BigInt, `1e20` and `NaN` as a spec needs it, so that a task gets each with its value and its type. */
+function withMarkedNumbers<Value>(value: Value): Value {
+  const replacer: Replacer = (_, item) =>
+    typeof item === 'number' || typeof item === 'bigint' ? pythonNumber(item) : item;
+  return markNumbers(parseKeepingNumbers(stringifyPythonJson(value, replacer))) as Value;
 }
 
 function fileAt(path: string): SourceFile {

@@ -2,7 +2,8 @@
 // canvas, and reads results from the Workflow's status and the data API.
 import { defined } from '#core/base/defined.ts';
 import { objectOf as jsonObjectOf } from '#core/base/json-span.ts';
-import { parseJson, stringifyJson } from '#core/base/json-text.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { readRunArguments } from '#core/from-celery/options/run-arguments.ts';
 import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
@@ -10,6 +11,7 @@ import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/dat
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
+import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { traceAnnotationsOf } from '#core/telemetry/trace.ts';
 import { hasEnded } from '#core/why/runs/has-ended.ts';
@@ -126,7 +128,7 @@ class KubernetesTransport implements Transport {
   async #objectOf({ id, what, run }: Sending): Promise<WorkflowObject> {
     const identity = { name: workflowName(id), namespace: this.#namespace };
     if ('template' in what) {
-      const template = { name: what.template, parameters: parseJson(what.parameters) };
+      const template = { name: what.template, parameters: markNumbers(parseKeepingNumbers(what.parameters)) };
       const { title, ...settings } = run;
       return objectOf({ ...identity, title }, { ...readRunArguments(settings), template });
     }

@@ -1,6 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { current, Ignore, Reject, Retry } from '../../worker-image/tasks/task-api.ts';
 import { runWorkflow, sleep, startWorkflow, type TestOptions } from '#cli/testing/testing-api.ts';
+import { Client } from 'arpeggio/client';
+import { listOf, randomValues } from '../support/random-values.ts';
 
 /** Of days nothing is waited for; how quick the machine is says nothing. */
 const noTime = (started: number): void => expect(performance.now() - started).toBeLessThan(60_000);
@@ -363,5 +365,34 @@ describe('the test helper `startWorkflow`', () => {
     expect(() => run.clock.advance('soon')).toThrow('soon is not a valid duration; give 90s');
     await expect(sleep('1s')).rejects.toThrow('can only be called in a task of a workflow under test');
     await expect(startWorkflow(chain, { tasks, startAt: 'never' })).rejects.toThrow('startAt is never');
+  });
+});
+
+describe('random values reach a task of `runWorkflow`, and its result, unchanged', () => {
+  const tasks = { echo: (value: unknown) => value };
+  // A spec is what the API server stores: it has only UTF-8, and an integer has no negative zero.
+  const all = randomValues(40, { reservedKeys: false, malformedText: false });
+  const { value } = listOf(all.filter(({ text }) => !/-0\.0\b/.test(text)));
+  const finite = listOf(randomValues(40, { nonFinite: false })).value;
+  const template = {
+    apiVersion: 'arpeggio.dev/v1alpha1',
+    kind: 'WorkflowTemplate',
+    metadata: { name: 'echo' },
+    spec: { parameters: [{ name: 'value', type: 'array' }], task: 'echo', args: [{ $parameter: 'value' }] },
+  };
+
+  test.each<{ from: string; workflow: object; options?: object; expected?: unknown }>([
+    { from: 'a spec', workflow: { task: 'echo', args: [value] } },
+    { from: "a client's canvas", workflow: new Client().task('echo').s(value) },
+    { from: 'a parameter', workflow: template, options: { parameters: { value } } },
+    {
+      from: 'a signal',
+      workflow: { chain: [{ wait: 'go' }, { task: 'echo' }] },
+      options: { signals: { go: finite } },
+      expected: finite,
+    },
+  ])('from $from', async ({ workflow, options, expected = value }) => {
+    const run = await runWorkflow(workflow, { tasks, ...options });
+    expect([run.callsOf('echo')[0]?.args[0], run.result]).toEqual([expected, expected]);
   });
 });

@@ -12,7 +12,7 @@ import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startLaunched } from '../../support/launched-celery.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
-import { listOf, pythonValueOf, randomValues, type RandomValue } from '../../support/random-values.ts';
+import { listOf, pythonValueOf, randomValues, type RandomValue, type ValueKinds } from '../../support/random-values.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { canvasClientIn, type CanvasTestClient } from '../../support/runs/canvas-client.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
@@ -38,6 +38,8 @@ const connections: Readonly<Record<'redis' | 'rabbit', () => TestConnection>> = 
   redis: () => redis.connection(),
   rabbit: () => withBroker(redis.connection(1), rabbit.url),
 };
+
+const byApi = () => ({ kubernetes: { kubeconfig: cluster.kubeconfigPath, namespace: 'values-redis' } });
 
 async function openSite(broker: keyof typeof connections): Promise<void> {
   const connection = connections[broker]();
@@ -75,8 +77,7 @@ beforeAll(async () => {
   cluster = await borrowCluster();
   const operator = await startTestOperator(cluster.chart);
   ends.push(() => operator.stop());
-  const [dataApi] = await Promise.all([startTestDataApi(cluster, '127.7.1.71'), openSite('redis'), openSite('rabbit')]);
-  ends.push(() => dataApi.stop());
+  await Promise.all([openSite('redis'), openSite('rabbit')]);
 });
 
 afterAll(async () => {
@@ -90,21 +91,34 @@ function clientOf(options: ClientOptions): Client {
   return client;
 }
 
-/** RabbitMQ's headers have UTF-8, and integers of 64 bits without a negative zero. */
-const amqpValues = listOf(
-  randomValues(40, { nonFinite: false, beyond64Bits: false, malformedText: false }).filter(
-    ({ text }) => !/-0\.0\b/.test(text),
-  ),
-);
+/** An integer has no negative zero in the API server, nor in RabbitMQ's headers. Both hold only UTF-8. */
+function storableValues(count: number, kinds: ValueKinds = {}): RandomValue {
+  return listOf(randomValues(count, { ...kinds, malformedText: false }).filter(({ text }) => !/-0\.0\b/.test(text)));
+}
+
+const amqpValues = storableValues(40, { nonFinite: false, beyond64Bits: false });
+const inParameters = storableValues(40, { reservedKeys: false });
+
+// This comes before the tests that start the data API.
+test("without the data API, the TypeScript client reads random values unchanged from the Workflow's status", async () => {
+  const { value } = storableValues(5);
+  expect(await (await clientOf(byApi()).task('echo', { queue: 'typescript' }).delay(value)).get(wait)).toEqual(value);
+});
 
 describe.each<{ way: string; options: () => ClientOptions; headers?: RandomValue }>([
   { way: 'Redis', options: connections.redis },
   { way: 'RabbitMQ', options: connections.rabbit, headers: amqpValues },
   {
     way: 'the Kubernetes API',
-    options: () => ({ kubernetes: { kubeconfig: cluster.kubeconfigPath, namespace: 'values-redis' } }),
+    options: byApi,
   },
 ])('random values that the TypeScript client sends through $way', ({ options, headers = values }) => {
+  beforeAll(async () => {
+    if (options !== byApi) return;
+    const dataApi = await startTestDataApi(cluster, '127.7.1.71');
+    ends.push(() => dataApi.stop());
+  });
+
   describe.each(runtimes)('to a worker in %s', (queue) => {
     const returned = expectedAfter(values, ['typescript', queue, 'typescript']);
 
@@ -135,10 +149,14 @@ describe.each<{ way: string; options: () => ClientOptions; headers?: RandomValue
     });
   });
 
-  test("return unchanged from a template's parameter and from a signal", async () => {
+  test("return unchanged from a template's parameter", async () => {
+    const { value } = inParameters;
+    expect(await (await clientOf(options()).submit('parameter', { value })).get(wait)).toEqual(value);
+  });
+
+  test('return unchanged from a signal', async () => {
     const app = clientOf(options());
-    const { value } = listOf(randomValues(40, { nonFinite: false, malformedText: false, reservedKeys: false }));
-    expect(await (await app.submit('parameter', { value })).get(wait)).toEqual(value);
+    const { value } = listOf(randomValues(40, { nonFinite: false }));
     const waiting = await app.submit('signal');
     await expect.poll(() => waiting.state).toBe('PROGRESS');
     await app.signal(waiting.id, 'value', value);
