@@ -208,10 +208,10 @@ spec:
                       description: How long a result is cached, such as 7d. The task also ignores results older than this.
                       x-kubernetes-preserve-unknown-fields: true
                     version:
-                      description: Only cached results of the same version are used. Change it when the code or data of the task change. The default is an empty string.
+                      description: Only cached results of the same version are used. They outlast releases, so change it when the code or data of the task change.
                       x-kubernetes-preserve-unknown-fields: true
                     sameImage:
-                      description: Ignore cached results from other images. The image name must match that of a WorkerPool of the queue.
+                      description: Ignore cached results from other releases of the queue's pools. The default is true without a version.
                       type: boolean
                       nullable: true
                   required:
@@ -729,7 +729,7 @@ spec:
                           sameImage:
                             type: boolean
                             nullable: true
-                            description: Ignore cached results from other images.
+                            description: Ignore cached results from other releases of the queue's pools.
                         required:
                           - ttl
                         nullable: true

@@ -24,6 +24,7 @@ import { RememberedQueues } from './maintenance/retention/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
 import { CanvasRunRegistry } from './canvas-runs/canvas-run-registry.ts';
 import { QueueImages } from './observed/queue-images.ts';
+import { QueueReleases } from './observed/releases/queue-releases.ts';
 import { ProbedPools } from './observed/probed-pools.ts';
 import { CanvasQueueLimits } from './observed/canvas-queue-limits.ts';
 import { CanvasBursts } from './observed/canvas-bursts.ts';
@@ -181,6 +182,7 @@ function engineOptionsOf(
     memory: new RunsMemory(memoryBudgets, forceGc),
     capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
     imagesIn: (namespace) => new QueueImages(namespace, reflectors),
+    releasesIn: (namespace) => new QueueReleases(namespace, reflectors),
     connectionOf: (ref) => {
       const state = connections.get(ref);
       return state.state === 'Ready' ? state.connection : undefined;

@@ -11,7 +11,7 @@ import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { MemoryJoinCounter } from '#io/values/memory/memory-join-counter.ts';
 import { MemoryValueStore } from '#io/values/memory/memory-value-store.ts';
 import { RunEngine } from '#operator/engine/run-engine.ts';
-import type { Clock, RunLog } from '#operator/engine/ports/run-ports.ts';
+import type { Clock, RunLog, TaskReleases } from '#operator/engine/ports/run-ports.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { emptyCache, type LocalCache } from './local-cache.ts';
 
@@ -27,6 +27,8 @@ export interface LocalEngineOptions {
   readonly sweepIntervalMs?: number;
   /** The cache of task results. Defaults to an empty one. */
   readonly cache?: LocalCache | undefined;
+  /** Identifies the code of the tasks. By default cache entries are valid for any code. */
+  readonly releases?: TaskReleases | undefined;
   /** Whether a message is for a Python task. By default none is. */
   readonly isForPython?: (text: string) => boolean;
 }
@@ -56,6 +58,7 @@ export async function openLocalEngine(options: LocalEngineOptions): Promise<Loca
     cache: {
       store: new MemoryCacheStore({ entries: cache.entries, nowMs: () => clock.nowMs() }),
       hasValue: (url) => Promise.resolve(cache.values.has(url.split('/').slice(-2).join('/'))),
+      releases: options.releases,
     },
     broker: {
       find: (queue, ids) => broker.find(queue, ids),

@@ -7,6 +7,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
+import type { TaskReleases } from '#operator/engine/ports/run-ports.ts';
 import { decodeMessage } from '#worker/runtime/intake/decode-message.ts';
 import type { CallRunner, CallSupport } from '#worker/runtime/runners/call-runner.ts';
 import type { TaskWorker } from '#worker/runtime/worker.ts';
@@ -33,6 +34,7 @@ export interface LocalWorkersOptions extends Omit<PythonTasksOptions, 'choice' |
   readonly modules: TaskModules | undefined;
   readonly choice: PythonTarget | undefined;
   readonly cache: LocalCache;
+  readonly releases?: TaskReleases | undefined;
   /** The results to replay for tasks that already succeeded on a cluster (`--from`). */
   readonly results: ParsedPulledRun['results'] | undefined;
 }
@@ -58,11 +60,11 @@ export class LocalWorkers {
   }
 
   static async open(options: LocalWorkersOptions): Promise<LocalWorkers> {
-    const { clock, log, cache, concurrency, modules, choice } = options;
+    const { clock, log, cache, releases, concurrency, modules, choice } = options;
     const isForPython = (text: string): boolean =>
       choice !== undefined && (modules === undefined || !modules.tasks.has(taskNameOf(text) ?? ''));
     const slots = concurrency * [modules, choice].filter((each) => each !== undefined).length;
-    return new LocalWorkers(options, await openLocalEngine({ clock, log, slots, cache, isForPython }));
+    return new LocalWorkers(options, await openLocalEngine({ clock, log, slots, cache, releases, isForPython }));
   }
 
   /** Imports the Celery app, if there is one, and resolves to the names of all tasks. Throws `Unusable`. */

@@ -32,6 +32,7 @@ import { chooseWorkflow } from './choose-workflow.ts';
 import { describeScheduledTime } from './scheduled-time.ts';
 import { LocalCost } from './local-cost.ts';
 import { LocalQueues } from './local-queues.ts';
+import { readLocalRelease } from './local-release.ts';
 import { LocalRun } from './local-run.ts';
 import { LocalWorkers } from './local-workers.ts';
 import { parsePulledRun, type ParsedPulledRun } from './pulled-run.ts';
@@ -93,7 +94,8 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
   );
   routeUncaughtErrors();
   const [cost, clock] = [new LocalCost(), new RunClock(() => stage.run?.stepCount ?? 0)];
-  const { modules: paths, python: choice } = tasksOf(command);
+  const sources = tasksOf(command);
+  const { modules: paths, python: choice } = sources;
   const loaded = paths.length === 0 ? undefined : await openTaskModules(paths, log);
   const queues = queuesOf(prepared, (task) => choice !== undefined && loaded?.tasks.has(task) !== true);
   const workers = await LocalWorkers.open({
@@ -101,6 +103,7 @@ async function runWith(cache: LocalCache, command: RunCommand, terminal: Termina
     queues,
     results,
     cache,
+    releases: command.cacheFile === undefined ? undefined : await readLocalRelease(sources, results !== undefined),
     clock,
     cost,
     log,

@@ -42,6 +42,8 @@ export interface CacheOrigin {
   readonly workflow: string;
   /** The container image of its worker, or several candidates. Absent if unknown. */
   readonly images?: readonly string[];
+  /** The id of the release that computed the result. Absent if unknown. */
+  readonly release?: string;
 }
 
 export interface EntrySize {

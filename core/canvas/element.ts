@@ -39,8 +39,8 @@ export type Expiry = { readonly afterMs: number } | { readonly atMs: number };
 export interface CachePolicy {
   readonly ttlMs: number;
   readonly version: string;
-  /** Only results of the images that would run the task now are used. */
-  readonly sameImage?: true;
+  /** Whether only results of the release that would run the task now are used. Default: true without a version. */
+  readonly sameImage?: boolean;
 }
 
 /** How a task is sent, and its limits. All are optional. */

@@ -221,7 +221,7 @@ function taskDetails(task: Partial<StepSignature>): readonly string[] {
     ...(retry === undefined ? [] : [`retry=${retry.maxRetries ?? retryDefaults.maxRetries}`]),
     ...(cache === undefined ? [] : [`cache=${cache.ttl}`]),
     ...(cache?.version === undefined ? [] : [`version=${cache.version}`]),
-    ...(cache?.sameImage === true ? ['sameImage'] : []),
+    ...(cache?.sameImage === undefined ? [] : [cache.sameImage ? 'sameImage' : 'sameImage=false']),
   ];
 }
 

@@ -171,7 +171,7 @@ function optionsOf(signature: Readonly<Partial<StepSignature>>): TaskOptions {
 }
 
 function policyOf({ ttl, version = '', sameImage }: NonNullable<StepSignature['cache']>): CachePolicy {
-  return { ttlMs: msOfDuration(ttl) ?? 0, version, ...(sameImage === true ? { sameImage } : {}) };
+  return { ttlMs: msOfDuration(ttl) ?? 0, version, ...defined({ sameImage }) };
 }
 
 function expiryOf(text: string): Expiry {

@@ -8,18 +8,23 @@ import type { Canvas, Element } from './element.ts';
 import { elementsIn } from './traverse-elements.ts';
 
 /** Raise it when an older operator would misread the text, or would display the canvas as a different spec. */
-const newestFormat = 2;
+const newestFormat = 3;
 
 /** The stored form of a canvas that a Celery client sent. */
 export function encodeSentCanvas({ root, finally: last, sent }: Canvas): string {
-  // Use format 1 where possible, so that an older operator can still run the canvas.
-  if (last.length === 0 && !elementsIn(root).some(needsSecondFormat)) return JSON.stringify({ format: 1, root, sent });
-  return JSON.stringify({ format: newestFormat, root, finally: last, sent });
+  // Use the oldest format possible, so that an older operator can still run the canvas.
+  const elements = elementsIn(root);
+  if (last.length === 0 && !elements.some(needsSecondFormat)) return JSON.stringify({ format: 1, root, sent });
+  return JSON.stringify({ format: elements.some(needsThirdFormat) ? 3 : 2, root, finally: last, sent });
+}
+
+function needsThirdFormat(element: Element): boolean {
+  return element.kind === 'Task' && element.cache?.sameImage === false;
 }
 
 function needsSecondFormat(element: Element): boolean {
   if (element.kind === 'Map') return countsItems(element.maxFailures);
-  return element.kind === 'Task' && (element.retry !== undefined || element.cache?.sameImage === true);
+  return element.kind === 'Task' && (element.retry !== undefined || element.cache?.sameImage !== undefined);
 }
 
 /**

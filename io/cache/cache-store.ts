@@ -3,14 +3,12 @@
 import { createHash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { CacheEntry, CacheOrigin, CacheEntryMetadata, NewEntry } from '#core/cache/cache-entry.ts';
-import { callKeyText, itemKeyText } from '#core/cache/call-key.ts';
+import { callKeyText, itemKeyText, type CallContext } from '#core/cache/call-key.ts';
 import type { Call } from '#core/workflow/publish/call.ts';
 
-/** The cache key of a call: 64 hexadecimal digits. `binary` is part of it, because it changes what a task returns. */
-export function cacheKeyOf(call: Call, version: string, isBinary = false): string {
-  return createHash('sha256')
-    .update(callKeyText(call, version, isBinary))
-    .digest('hex');
+/** The cache key of a call: 64 hexadecimal digits. */
+export function cacheKeyOf(call: Call, context: CallContext): string {
+  return createHash('sha256').update(callKeyText(call, context)).digest('hex');
 }
 
 /** The cache key of one item of a chunk or batch. `emptyKey` is the key of the same call with no items. */

@@ -2,29 +2,26 @@
 // (`startAhead`) uses this to avoid starting pods for steps that will be cache hits.
 import type { CacheEntryMetadata } from '#core/cache/cache-entry.ts';
 import { argumentSourcesOf } from '#core/cache/call-sources.ts';
-import { isProducedByImages } from '#core/cache/entry-images.ts';
+import { acceptsRelease } from '#core/cache/entry-release.ts';
 import type { CacheOutlook } from '#core/scaling/ahead/expected-cache-miss.ts';
 import { isDone, isOver } from '#core/workflow/evaluate/element-state.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { outermostOf } from '#core/canvas/prerequisites.ts';
-import { keysOf, type CachedTask } from '../engine/cache/call-keys.ts';
+import { keysOf, type CachedTask, type KeyedRun } from '../engine/cache/call-keys.ts';
+import { servingCodeOf } from '../engine/cache/usable-entries.ts';
 import type { RunsCache } from '../engine/ports/run-ports.ts';
 
 /** Maximum number of unfinished cached steps that are looked up per run. */
 const maxSteps = 100;
 
-/**
- * Returns the outlook of each unfinished cached step. `taskQueueOf` takes the index of a step. Throws if the cache
- * does.
- */
-export async function cacheOutlooksOf(
-  view: RunView,
-  { store, images }: RunsCache,
-  taskQueueOf: (step: number) => string | undefined,
-): Promise<ReadonlyMap<number, CacheOutlook>> {
-  const tasks = unfinishedCachedTasks(view).slice(0, maxSteps);
+/** Returns the outlook of each unfinished cached step. Throws if the cache does. */
+export async function cacheOutlooksOf(run: KeyedRun, cache: RunsCache): Promise<ReadonlyMap<number, CacheOutlook>> {
+  const { view } = run;
+  const tasks = unfinishedCachedTasks(view)
+    .slice(0, maxSteps)
+    .map((task) => ({ ...task, route: run.routeOf(task.at) }));
   const { calls } = keysOf(
-    view,
+    run,
     tasks.filter((task) => hasKnownArguments(view, task)),
   );
   const keys = new Map(calls.map(({ at, key }) => [at, key]));
@@ -33,18 +30,18 @@ export async function cacheOutlooksOf(
     version: policy.version,
     key: keys.get(at),
   }));
-  const entries = queries.length === 0 ? [] : await store.peek(queries);
+  const entries = queries.length === 0 ? [] : await cache.store.peek(queries);
   return new Map(
     tasks.flatMap((task, index) => {
       const entry = entries[index];
       if (entry === 'Unknown') return [];
-      const untilMs = usableUntilMs(task, entry, images?.wanted(taskQueueOf(task.at)) ?? []);
+      const untilMs = usableUntilMs(task, entry, servingCodeOf(cache, task.route).release);
       return [[task.at, { untilMs, isExact: keys.get(task.at) !== undefined }] as const];
     }),
   );
 }
 
-function unfinishedCachedTasks({ plan, evaluation }: RunView): readonly CachedTask[] {
+function unfinishedCachedTasks({ plan, evaluation }: RunView): readonly Omit<CachedTask, 'route'>[] {
   return plan.steps.flatMap((step) => {
     if (step.kind !== 'Task' || step.cache === undefined) return [];
     const isOpen = !isOver(evaluation.states[outermostOf(plan, step).index] ?? 'Waiting');
@@ -60,8 +57,8 @@ function hasKnownArguments({ plan, evaluation }: RunView, { step }: CachedTask):
 function usableUntilMs(
   { policy }: CachedTask,
   entry: CacheEntryMetadata | undefined,
-  images: readonly string[],
+  release: string | undefined,
 ): number {
-  if (entry === undefined || (policy.sameImage === true && !isProducedByImages(entry.origin, images))) return -Infinity;
+  if (entry === undefined || !acceptsRelease(policy, entry.origin, release)) return -Infinity;
   return Math.min(entry.expiresAtMs, entry.storedAtMs + policy.ttlMs);
 }

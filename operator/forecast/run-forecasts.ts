@@ -104,7 +104,7 @@ export class RunForecasts {
     if (nowMs - query.atMs < (query.rev === run.rev ? maxAgeMs : cacheQueryIntervalMs)) return query.outlooks;
     [query.atMs, query.rev] = [nowMs, run.rev];
     // Errors are ignored, because the run itself reports an unavailable cache.
-    void cacheOutlooksOf(run.view, run.cache.ofEngine, (step) => run.routeOf(step)?.taskQueue)
+    void cacheOutlooksOf(run, run.cache.ofEngine)
       .catch(() => undefined)
       .then((outlooks) => (query.outlooks = outlooks));
     return query.outlooks;

@@ -772,6 +772,13 @@ if value[1] ~= nil then return '[' .. table.concat(parts, ',') .. ']' end
 table.sort(parts)
 return '{' .. table.concat(parts, ',') .. '}'
 end
+local function markWholeFloats(text)
+if not (string.find(text, '%.0+[%s,%]}]') or string.find(text, '[eE][-+]?%d+[%s,%]}]')) then return end
+local marked = string.gsub(text, '%f[%w.]%d+[.eE][-+.%deE]*%f[%s,%]}]', function(number)
+return (tonumber(number) or 0.5) % 1 == 0 and '0.5'
+end)
+return marked ~= text and marked or nil
+end
 local function tableIn(value) return type(value) == 'table' and value or {} end
 local function isDoubtful(value)
 if type(value) ~= 'table' then return type(value) == 'number' and math.abs(value) >= 1e14 end
@@ -816,6 +823,13 @@ if isRead and value ~= nil then return value end
 isReadable = isReadable and isRead
 end
 assert(isReadable)
+end
+local function withMarkedFloats(message, inHeaders)
+local marked = markWholeFloats(inHeaders and message.text or message.body or '')
+if not marked then return end
+local copy = {text = message.text, envelope = message.envelope, headers = message.headers, task = message.task, body = message.body}
+if inHeaders then copy.text, copy.headers = marked, decodeExactly(marked).headers else copy.body = marked end
+return copy
 end
 local function textOf(value) return type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value) end
 local function keyOf(message, rule)
@@ -879,7 +893,7 @@ end
 return {
 decodeExactly = decodeExactly, canonical = canonical, tableIn = tableIn, isDoubtful = isDoubtful,
 allArgumentsOf = allArgumentsOf, firstValueOf = firstValueOf, textOf = textOf, keyOf = keyOf, etaOf = etaOf,
-readMessage = readMessage, isSentBack = isSentBack, withField = withField, withHeader = withHeader,
+withMarkedFloats = withMarkedFloats, readMessage = readMessage, isSentBack = isSentBack, withField = withField, withHeader = withHeader,
 }
 end
 """
@@ -940,42 +954,79 @@ return {otherEncodingOf = otherEncodingOf, plainKeyOf = plainKeyOf, callNamesOf 
 end
 """
 _IO_BROKERS_KEYED_QUEUES_APPLICATION_HEADERS_LUA = r"""local function openApplicationHeaders(messages)
-local function isProtocolHeader(name)
-return string.find(' lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit ', ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
+local function isListed(list, name)
+return string.find(list, ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
 end
-local function isIgnoredHeader(name, rule)
 local function normalized(text) return (string.gsub(string.lower(text), '%-', '_')) end
-name = normalized(name)
-for pattern in string.gmatch('arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate baggage b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id __django_structlog__ ' .. normalized(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
-local isPrefix = string.byte(pattern, -1) == 42
-if pattern == (isPrefix and string.sub(name, 1, #pattern - 1) .. '*' or name) then return true end
+local function isIgnoredHeader(name, rule)
+if not rule.ignored then
+rule.ignored, rule.prefixes = ' arpeggio_* x_arpeggio_* x_death x_first_death_* x_last_death_* x_delivery_count x_acquired_count x_delay traceparent tracestate b3 x_b3_* sentry_* x_datadog_* uber_trace_id ot_tracer_* x_amzn_trace_id x_cloud_trace_context newrelic x_newrelic_* elasticapm elastic_apm_traceparent x_instana_* x_dynatrace sw8* request_id x_request_id correlation_id x_correlation_id celery_parent_id baggage.sentry_* baggage.llmobs.* baggage.session.id baggage.request_id baggage.correlation_id __django_structlog__.request_id __django_structlog__.correlation_id __django_structlog__.ip __django_structlog__.task_id __django_structlog__.parent_task_id __django_structlog__.command_id __django_structlog__.parent_command_id ' .. normalized(table.concat(rule.ignoreHeaders or {}, ' ')) .. ' ', {}
+for prefix in string.gmatch(rule.ignored, ' (%S*)%*') do rule.prefixes[#rule.prefixes + 1] = prefix end
 end
-return false
+for _, prefix in ipairs(rule.prefixes) do
+if string.find(name, prefix, 1, true) == 1 then return true end
 end
-local function collectHeaders(headers, rule, found, isNested)
-local isIgnored = isNested and {} or rule.isIgnored
-for name, value in pairs(headers) do
-if isIgnored[name] == nil then
-isIgnored[name] = not isNested and isProtocolHeader(tostring(name)) or isIgnoredHeader(tostring(name), rule)
+return isListed(rule.ignored, name)
 end
-if (name == 'stamps' or name == 'headers') and type(value) == 'table' then
-if not isIgnored[name] and next(value) then collectHeaders(value, rule, found, true) end
-elseif value ~= cjson.null and not isIgnored[name] then
+local function kindOf(name, rule)
+local normal = normalized(name)
+return isIgnoredHeader(normal, rule) and 'Ignored' or isListed(' stamps headers ', name) and 'Nesting'
+or isListed(' baggage __django_structlog__ ', normal) and 'Context' or 'Plain'
+end
+local function isObject(value) return type(value) == 'table' and value[1] == nil end
+local function trimmed(text) return string.match(text, '^%s*(.*%S)') or '' end
+local function collectHeader(name, value, rule, found)
+if value == cjson.null then return end
+local kind = rule.kinds[name] or kindOf(name, rule)
+rule.kinds[name] = kind
+if kind == 'Ignored' then return end
+if kind ~= 'Plain' and isObject(value) then
+for inner, each in pairs(value) do collectHeader(kind == 'Context' and name .. '.' .. inner or inner, each, rule, found) end
+elseif kind == 'Context' and type(value) == 'string' then
+for member, text in string.gmatch(value .. ',', '([^,=]*)=?([^,]*),') do
+member, text = trimmed(member), trimmed(text)
+if member ~= '' or text ~= '' then collectHeader(name .. '.' .. member, text, rule, found) end
+end
+elseif not (found.isMarked and type(value) == 'string') then
 found.isDoubtful = found.isDoubtful or messages.isDoubtful(value)
-found[#found + 1] = redis.sha1hex(messages.canonical(value)) .. cjson.encode(tostring(name))
+found.mayHaveFloats = found.mayHaveFloats or type(value) ~= 'string'
+found.lines[redis.sha1hex(messages.canonical(value)) .. cjson.encode(name)] = true
 end
+end
+local function collectHeaders(headers, rule, found)
+for name, value in pairs(headers) do
+if rule.isProtocol[name] == nil then rule.isProtocol[name] = isListed(' lang task id shadow eta expires group group_index retries timelimit root_id parent_id argsrepr kwargsrepr origin ignore_result replaced_task_nesting stamped_headers compression redelivered periodic_task_name meth chord chain callbacks errbacks reply_to delivery_info hostname time_limit soft_time_limit ', tostring(name)) end
+if not rule.isProtocol[name] then collectHeader(tostring(name), value, rule, found) end
 end
 return found
 end
+local function collectFloats(message, rule, lines)
+local marked = messages.withMarkedFloats(message)
+for _, path in ipairs({rule.key, unpack(rule.fallbackKeys or {})}) do
+if path[1] == 'headers' then marked = messages.withMarkedFloats(marked or message, true) or marked end
+end
+if not marked then return end
+local read = rule.key and messages.firstValueOf or messages.allArgumentsOf
+local value = read(message, rule)
+local text = type(value) ~= 'string' and messages.canonical(read(marked, rule))
+if text and text ~= messages.canonical(value) then lines[redis.sha1hex(text) .. 'false'] = true end
+end
 local function applicationHeadersOf(message, rule)
-rule.isIgnored = rule.isIgnored or {}
-local found = collectHeaders(message.headers, rule, {})
+rule.kinds, rule.isProtocol = rule.kinds or {}, rule.isProtocol or {}
+local found = collectHeaders(message.headers, rule, {lines = {}})
 if found.isDoubtful then
 local isRead, envelope = pcall(messages.decodeExactly, message.text)
-if isRead then found = collectHeaders(envelope.headers, rule, {}) end
+if isRead then found = collectHeaders(envelope.headers, rule, {lines = {}}) end
 end
-table.sort(found)
-return found[1] and table.concat(found, '\n')
+if found.mayHaveFloats then
+local isRead, marked = pcall(messages.withMarkedFloats, message, true)
+if isRead and marked then collectHeaders(marked.headers, rule, {lines = found.lines, isMarked = true}) end
+end
+pcall(collectFloats, message, rule, found.lines)
+local lines = {}
+for line in pairs(found.lines) do lines[#lines + 1] = line end
+table.sort(lines)
+return lines[1] and table.concat(lines, '\n')
 end
 local function differingHeader(one, other)
 local first

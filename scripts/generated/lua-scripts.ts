@@ -24,7 +24,7 @@ import { failedReason } from '#core/execution/failed-dead-letter.ts';
 import { markLength } from '#core/queue-contents/entry-name.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#core/queue-contents/list-entry.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
-import { ignoredHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
+import { contextHeaders, ignoredHeaders, nestingHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
 import {
   BrokerKeys,
@@ -214,6 +214,7 @@ const constants: Readonly<Record<string, number | string>> = {
   LIST_IN_USE_KEY: keys.listInUse(''),
 
   // Message headers and other stored texts
+  CONTEXT_HEADERS: contextHeaders.join(' '),
   DEATHS_HEADER: deathsHeader,
   EJECTION_CORDON: ejectionCordon,
   END_NUMBER_FIELD: endNumberField,
@@ -226,6 +227,7 @@ const constants: Readonly<Record<string, number | string>> = {
   LARGE_VALUES_TASK: largeValuesTask,
   MARK_KEY: markKey,
   MERGED_HEADER: mergedHeader,
+  NESTING_HEADERS: nestingHeaders.join(' '),
   PROTOCOL_HEADERS: protocolHeaders.join(' '),
   REFERENCE_ARGUMENTS_HEADER: referenceArgumentsHeader,
   REPLACED_CALLS_HEADER: replacedCallsHeader,

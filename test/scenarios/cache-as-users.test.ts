@@ -46,18 +46,15 @@ test('when a cached Workflow is run again after its last step is fixed, only tha
 
 test.each([
   ['another order of keys', { kwargs: { b: [{ y: 2, x: 1 }], a: 'ü' } }, ''],
-  [
-    'another queue, other limits and another ttl',
-    { queue: 'other', timeLimit: '1m', cache: { ttl: '48h', version: '' } },
-    '',
-  ],
+  ['other limits and another ttl', { timeLimit: '1m', cache: { ttl: '48h', version: '' } }, ''],
+  ['another queue', { queue: 'other' }, 'f'],
   ['another value', { kwargs: { a: 'u', b: [{ x: 1, y: 2 }] } }, 'f'],
   ['another version', { cache: { ttl: '24h', version: '2' } }, 'f'],
   ['another task', { task: 'g' }, 'g'],
   ['a further argument', { args: [null] }, 'f'],
   ['no cache', { cache: undefined }, 'f'],
 ])(
-  'a cached task runs again only if its name, arguments or cache version change or caching is off (change: %s)',
+  'a cached task runs again only if its name, arguments, queue or cache version change or caching is off (change: %s)',
   async (_, changed, runs) => {
     const ran = withOneCache({ f: () => 1, g: () => 1 });
     const call = { task: 'f', kwargs: { a: 'ü', b: [{ x: 1, y: 2 }] }, cache: day };

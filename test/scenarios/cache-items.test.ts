@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { JsonText } from '#core/base/json-text.ts';
 import { defaultCacheLimits } from '#core/cache/cache-entry.ts';
 import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
 import { cacheOutlooksOf } from '#operator/forecast/cache-outlooks.ts';
-import { cacheKeyOf } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { CacheWorld, opened, shown } from './cache-world.ts';
@@ -76,23 +74,6 @@ describe('a map that caches its results and processes its items in batches', () 
     await world.clock.pause(2 * 3_600_000 + 1_000);
     expect(await work(world)).toBe('1,2 20');
     expect(shown(driver).result).toEqual([200, 10, 20]);
-  });
-
-  test('uses the cache entries that Arpeggio 0.3.0 stored for whole batches', async () => {
-    const { world, engine } = await withThreeItems();
-    const older = [[4, 5], [8]].map((items) => ({
-      key: cacheKeyOf({ task: 'embed', args: [JSON.stringify(items) as JsonText], kwargs: '{}' as JsonText }, ''),
-      result: JSON.stringify(tenfold(items)) as JsonText,
-      origin: { task: 'embed', version: '', workflow: 'old' },
-      ttlMs: 3_600_000,
-      bytes: 700,
-      largeBytes: 0,
-      folder: '',
-    }));
-    await world.cache.put(older);
-    const driver = await world.start(engine, 'b', embed([20, 1, 4, 5, 2, 21, 8]));
-    expect(await work(world)).toBe('20,21');
-    expect(shown(driver).result).toEqual([200, 10, 40, 50, 20, 210, 80]);
   });
 
   test.each([{ maxEntries: 6 }, { maxBytes: 4_000 }])(
@@ -182,6 +163,7 @@ describe('cached map batches whose combined results are too large for a message'
 });
 
 describe('the container image that computed a cached result', () => {
+  const cache = { ttl: '1h', sameImage: false };
   /** A world whose pools ask for `wanted`, and whose tasks run on `running`. */
   async function withImages() {
     const images = { wanted: ['app:1'], running: ['app:1'] };
@@ -189,6 +171,7 @@ describe('the container image that computed a cached result', () => {
     const ofEngine = {
       ...world.ports().cache,
       images: { wanted: () => images.wanted, possible: () => images.running },
+      releases: { current: () => images.wanted.join(), ofWorker: () => images.running.join() },
     };
     return { world, images, ofEngine, engine: await world.engine({ cache: ofEngine }) };
   }
@@ -203,10 +186,10 @@ describe('the container image that computed a cached result', () => {
     async (_, running, cachedByOtherImage, words) => {
       const { world, engine, images } = await withImages();
       images.running = running;
-      await world.start(engine, 'a', embed([1, 2]));
+      await world.start(engine, 'a', embed([1, 2], { cache }));
       await work(world);
       images.wanted = images.running = ['app:2'];
-      const status = shown(await world.start(engine, 'b', embed([1, 2, 3])));
+      const status = shown(await world.start(engine, 'b', embed([1, 2, 3], { cache })));
       expect(await work(world)).toBe('3');
       expect([status.cachedByOtherImage, status.conditions?.[0]?.message.split('; ').at(-1)]).toEqual([
         cachedByOtherImage,
@@ -241,12 +224,12 @@ describe('the container image that computed a cached result', () => {
     const steps = [
       { ...known, args: [1] },
       { ...known, args: [2] },
-      { task: 'train', cache: { ttl: '1m' } },
+      { task: 'train', cache: { ...cache, ttl: '1m' } },
       { task: 'train', cache: { ...cache, version: '2' } },
       { map: { task: 'train', cache: { ...cache, sameImage: true } } },
     ];
     const { run } = await world.start(engine, 'b', { chain: [{ task: 'load' }, ...steps] });
-    const outlooks = [...(await cacheOutlooksOf(run.view, ofEngine, () => 'q')).values()];
+    const outlooks = [...(await cacheOutlooksOf(run, ofEngine)).values()];
     const minutes = outlooks.map(({ untilMs }) => Math.round((untilMs - world.clock.nowMs()) / 60_000));
     expect(minutes).toEqual([60, -Infinity, 1, -Infinity, -Infinity]);
     expect(outlooks.map(({ isExact }) => isExact)).toEqual([true, true, false, false, false]);

@@ -1,7 +1,9 @@
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
+import type { TemplateCaller } from '#core/canvas/sent-options.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
-import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
+import { encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
+import { defined } from '#core/base/defined.ts';
 import { fail } from '#core/base/result.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
@@ -23,6 +25,8 @@ export interface Taken {
   readonly args: unknown[];
   readonly raw: string;
 }
+
+type Author = Pick<ResultMeta, 'worker' | 'mergedInto'>;
 
 const usualUid = 'aaaaaaaa-bbbb-4000-8000-000000000000';
 
@@ -61,6 +65,8 @@ export class RunWorld {
     run: { name: 'w', namespace: 'n', uid: usualUid },
   };
   onChange: () => void = () => undefined;
+  /** Who calls the next run, as a client calls a template. */
+  caller: TemplateCaller | undefined;
   #tags = 0;
 
   constructor() {
@@ -126,7 +132,7 @@ export class RunWorld {
     if (!parsed.ok) throw new Error(parsed.error.map(({ path, message }) => `${path}: ${message}`).join('; '));
     const order = {
       uid,
-      plan: planOf(normalise(parsed.value)),
+      plan: { ...planOf(normalise(parsed.value)), ...defined({ caller: this.caller }) },
       digest: JSON.stringify(spec),
       settings: this.settings,
       onChange: () => this.onChange(),
@@ -151,8 +157,8 @@ export class RunWorld {
     return { id, task, args, raw };
   }
 
-  async succeed({ id }: Taken, result: unknown): Promise<void> {
-    await this.#answer(id, 'SUCCESS', JSON.stringify(result) as JsonText);
+  async succeed({ id }: Taken, result: unknown, by: Author = {}): Promise<void> {
+    await this.#answer(id, 'SUCCESS', JSON.stringify(result) as JsonText, by);
   }
 
   async fail({ id }: Taken, type = 'ValueError'): Promise<void> {
@@ -178,9 +184,9 @@ export class RunWorld {
     if (this.waiting.length > 0) throw new Error(`still working after ${most} tasks`);
   }
 
-  async #answer(id: string, status: string, resultText: JsonText): Promise<void> {
+  async #answer(id: string, status: string, resultText: JsonText, by: Author = {}): Promise<void> {
     this.taken.delete(id);
-    await this.results.store([{ id, text: encodeResultMeta({ id, status, resultText, dateDone: null }) }]);
+    await this.results.store([{ id, text: encodeResultMeta({ id, status, resultText, dateDone: null, ...by }) }]);
     await settle();
   }
 

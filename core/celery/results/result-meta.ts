@@ -175,6 +175,11 @@ function decodeCommonSuccess(text: string): StoredResult | undefined {
   };
 }
 
+/** The worker of a merged call only stores the value that another worker has computed. */
+function workerIn(meta: Record<string, unknown>): string | undefined {
+  return meta['status'] === 'SUCCESS' && mergedIntoField in meta ? undefined : stringOf(meta['worker']);
+}
+
 function decodeAnyResult(text: string): Result<StoredResult, DecodeError> {
   let meta: Record<string, unknown>;
   try {
@@ -196,7 +201,7 @@ function decodeAnyResult(text: string): Result<StoredResult, DecodeError> {
     dateDone: stringOf(meta['date_done']) ?? null,
     groupId: stringOf(meta['group_id']) ?? null,
     parentId: stringOf(meta['parent_id']) ?? null,
-    worker: stringOf(meta['worker']),
+    worker: workerIn(meta),
     ...defined({
       cleared: decodeCleared(meta[clearedField]),
       addedText: Array.isArray(meta[addedField]) ? spanText(text, addedField) : undefined,

@@ -1,4 +1,5 @@
 // Parses `arpeggio_cache`, the signature option with which a Celery client turns on the result cache for a task.
+import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { CachePolicy } from '#core/canvas/element.ts';
@@ -12,11 +13,12 @@ export const cacheOption = 'arpeggio_cache';
 /** Reads `{ttl, version, sameImage}`, where a number is seconds. Throws `Untranslatable`. */
 export function cachePolicyOf(value: unknown, path: string): CachePolicy | undefined {
   if (value === undefined || value === null) return undefined;
-  const { ttl, version = '', sameImage = false, ...others } = value as Fields;
+  const { ttl, version = '', sameImage, ...others } = value as Fields;
   const ttlMs = ttlMsOf(ttl);
   const isKnown = Object.keys(others).length === 0;
-  if (ttlMs > 0 && typeof version === 'string' && typeof sameImage === 'boolean' && isKnown)
-    return sameImage ? { ttlMs, version, sameImage } : { ttlMs, version };
+  const isFlag = sameImage === undefined || typeof sameImage === 'boolean';
+  if (ttlMs > 0 && typeof version === 'string' && isFlag && isKnown)
+    return { ttlMs, version, ...defined({ sameImage }) };
   throw new Untranslatable(
     `${path}.options.${cacheOption}`,
     `is ${excerpt(stringifyJson(value))}; ttl must be a number of seconds or a string such as 24h, the ` +

@@ -22,7 +22,7 @@ export const cacheEntrySchema = z
       ),
   })
   .describe(
-    'A cached task result, which later calls with the same task name, version and arguments reuse instead of ' +
+    'A cached task result, which later equal calls reuse instead of ' +
       "running. Its name is the cache key of the call, or of one item of a map's chunk or batch. Delete it to " +
       'make the next such call run again.',
   );

@@ -44,7 +44,7 @@ const taskFields = {
   etaMs: optionalInteger,
   timeLimitMs: optionalInteger,
   softTimeLimitMs: optionalInteger,
-  cache: z.strictObject({ ttlMs: z.int(), version: z.string(), sameImage: z.literal(true).optional() }).optional(),
+  cache: z.strictObject({ ttlMs: z.int(), version: z.string(), sameImage: z.boolean().optional() }).optional(),
   retry: z
     .strictObject({
       maxRetries: z.int(),

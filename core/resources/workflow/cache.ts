@@ -12,14 +12,14 @@ export const cacheSchema = z.strictObject(
       .max(255, 'is longer than 255 characters')
       .exactOptional()
       .describe(
-        'Only cached results of the same version are used. Change it when the code or data of the task change. ' +
-          'The default is an empty string.',
+        'Only cached results of the same version are used. They outlast releases, so change it when the code or data ' +
+          'of the task change.',
       ),
     sameImage: z
       .boolean('must be true or false')
       .exactOptional()
       .describe(
-        'Ignore cached results from other images. The image name must match that of a WorkerPool of the queue.',
+        "Ignore cached results from other releases of the queue's pools. The default is true without a version.",
       ),
   },
   'must be an object, such as {ttl: 24h}',

@@ -13,7 +13,7 @@ import { packCodes, unpackCodes } from './packed-codes.ts';
  * must never change, because live runs have them.
  */
 export const itemGroups = {
-  /** A cache entry has the results of the whole chunk or batch that the item would be in without grouping. */
+  /** Only in runs that 0.9.0 began: one cache entry had the results of the item's whole chunk or batch. */
   InCachedCall: 0,
   Cached: 1,
   New: 2,

@@ -1,52 +1,97 @@
 -- Part of `open-key-queues.lua`: compares the application's own message headers for deduplication (`unique`).
 -- Multi-tenant apps carry the tenant in a header, so calls whose headers differ must not share an outcome.
--- `core/traffic/ignored-headers.ts` lists the headers that are not compared.
+-- `core/traffic/ignored-headers.ts` has the rule, which the result cache applies too.
 
 -- Uses `messages` (`read-message.lua`).
 local function openApplicationHeaders(messages)
-  local function isProtocolHeader(name)
-    return string.find(' PROTOCOL_HEADERS ', ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
+  local function isListed(list, name)
+    return string.find(list, ' ' .. name .. ' ', 1, true) ~= nil and not string.find(name, ' ', 1, true)
   end
 
+  local function normalized(text) return (string.gsub(string.lower(text), '%-', '_')) end
+
+  -- `name` is normalized.
   local function isIgnoredHeader(name, rule)
-    local function normalized(text) return (string.gsub(string.lower(text), '%-', '_')) end
-    name = normalized(name)
-    for pattern in string.gmatch('IGNORED_HEADERS ' .. normalized(table.concat(rule.ignoreHeaders or {}, ' ')), '%S+') do
-      local isPrefix = string.byte(pattern, -1) == 42
-      if pattern == (isPrefix and string.sub(name, 1, #pattern - 1) .. '*' or name) then return true end
+    if not rule.ignored then
+      rule.ignored, rule.prefixes = ' IGNORED_HEADERS ' .. normalized(table.concat(rule.ignoreHeaders or {}, ' ')) .. ' ', {}
+      for prefix in string.gmatch(rule.ignored, ' (%S*)%*') do rule.prefixes[#rule.prefixes + 1] = prefix end
     end
-    return false
+    for _, prefix in ipairs(rule.prefixes) do
+      if string.find(name, prefix, 1, true) == 1 then return true end
+    end
+    return isListed(rule.ignored, name)
   end
 
-  -- Celery keeps an app's stamps in the header `stamps`, and some libraries repeat their headers in `headers`. Inside
-  -- those two, a name such as `group` belongs to the application, not to the protocol.
-  local function collectHeaders(headers, rule, found, isNested)
-    local isIgnored = isNested and {} or rule.isIgnored
+  -- How a header is compared: `Ignored`, `Nesting`, `Context` or `Plain`.
+  local function kindOf(name, rule)
+    local normal = normalized(name)
+    return isIgnoredHeader(normal, rule) and 'Ignored' or isListed(' NESTING_HEADERS ', name) and 'Nesting'
+      or isListed(' CONTEXT_HEADERS ', normal) and 'Context' or 'Plain'
+  end
+
+  local function isObject(value) return type(value) == 'table' and value[1] == nil end
+  local function trimmed(text) return string.match(text, '^%s*(.*%S)') or '' end
+
+  -- Adds the lines for one header to the set `found.lines`.
+  local function collectHeader(name, value, rule, found)
+    if value == cjson.null then return end
+    local kind = rule.kinds[name] or kindOf(name, rule)
+    rule.kinds[name] = kind
+    if kind == 'Ignored' then return end
+    if kind ~= 'Plain' and isObject(value) then
+      for inner, each in pairs(value) do collectHeader(kind == 'Context' and name .. '.' .. inner or inner, each, rule, found) end
+    elseif kind == 'Context' and type(value) == 'string' then
+      for member, text in string.gmatch(value .. ',', '([^,=]*)=?([^,]*),') do
+        member, text = trimmed(member), trimmed(text)
+        if member ~= '' or text ~= '' then collectHeader(name .. '.' .. member, text, rule, found) end
+      end
+    elseif not (found.isMarked and type(value) == 'string') then
+      found.isDoubtful = found.isDoubtful or messages.isDoubtful(value)
+      found.mayHaveFloats = found.mayHaveFloats or type(value) ~= 'string'
+      found.lines[redis.sha1hex(messages.canonical(value)) .. cjson.encode(name)] = true
+    end
+  end
+
+  local function collectHeaders(headers, rule, found)
     for name, value in pairs(headers) do
-      if isIgnored[name] == nil then
-        isIgnored[name] = not isNested and isProtocolHeader(tostring(name)) or isIgnoredHeader(tostring(name), rule)
-      end
-      if (name == 'stamps' or name == 'headers') and type(value) == 'table' then
-        if not isIgnored[name] and next(value) then collectHeaders(value, rule, found, true) end
-      elseif value ~= cjson.null and not isIgnored[name] then
-        found.isDoubtful = found.isDoubtful or messages.isDoubtful(value)
-        found[#found + 1] = redis.sha1hex(messages.canonical(value)) .. cjson.encode(tostring(name))
-      end
+      if rule.isProtocol[name] == nil then rule.isProtocol[name] = isListed(' PROTOCOL_HEADERS ', tostring(name)) end
+      if not rule.isProtocol[name] then collectHeader(tostring(name), value, rule, found) end
     end
     return found
   end
 
-  -- Returns one line of text for each application header: the digest of its value, and its name as JSON. Nil if the
-  -- message has none.
+  -- Adds a line that says where the compared arguments, or the rule's key, have whole floats. It names no header. The
+  -- name of a group does not tell `1.0` from `1`, because workers of 0.9.0 must compute the same name.
+  local function collectFloats(message, rule, lines)
+    local marked = messages.withMarkedFloats(message)
+    for _, path in ipairs({rule.key, unpack(rule.fallbackKeys or {})}) do
+      if path[1] == 'headers' then marked = messages.withMarkedFloats(marked or message, true) or marked end
+    end
+    if not marked then return end
+    local read = rule.key and messages.firstValueOf or messages.allArgumentsOf
+    local value = read(message, rule)
+    local text = type(value) ~= 'string' and messages.canonical(read(marked, rule))
+    if text and text ~= messages.canonical(value) then lines[redis.sha1hex(text) .. 'false'] = true end
+  end
+
+  -- Returns one line of text for each application header: the digest of its value, and its name as JSON. Whole floats
+  -- add further lines. Nil if there is none.
   local function applicationHeadersOf(message, rule)
-    rule.isIgnored = rule.isIgnored or {}
-    local found = collectHeaders(message.headers, rule, {})
+    rule.kinds, rule.isProtocol = rule.kinds or {}, rule.isProtocol or {}
+    local found = collectHeaders(message.headers, rule, {lines = {}})
     if found.isDoubtful then
       local isRead, envelope = pcall(messages.decodeExactly, message.text)
-      if isRead then found = collectHeaders(envelope.headers, rule, {}) end
+      if isRead then found = collectHeaders(envelope.headers, rule, {lines = {}}) end
     end
-    table.sort(found)
-    return found[1] and table.concat(found, '\n')
+    if found.mayHaveFloats then
+      local isRead, marked = pcall(messages.withMarkedFloats, message, true)
+      if isRead and marked then collectHeaders(marked.headers, rule, {lines = found.lines, isMarked = true}) end
+    end
+    pcall(collectFloats, message, rule, found.lines)
+    local lines = {}
+    for line in pairs(found.lines) do lines[#lines + 1] = line end
+    table.sort(lines)
+    return lines[1] and table.concat(lines, '\n')
   end
 
   -- Returns the name of a header in which two results of `applicationHeadersOf` differ. It picks the first by name, so

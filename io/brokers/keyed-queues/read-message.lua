@@ -56,6 +56,16 @@ local function openMessageReader(store)
     return '{' .. table.concat(parts, ',') .. '}'
   end
 
+  -- cjson reads `1.0` like `1`, but a Python task does not. Returns the JSON with each whole float replaced by 0.5, so
+  -- that the two readings together tell them apart. Nil if it has none. A replacement within a string does no harm.
+  local function markWholeFloats(text)
+    if not (string.find(text, '%.0+[%s,%]}]') or string.find(text, '[eE][-+]?%d+[%s,%]}]')) then return end
+    local marked = string.gsub(text, '%f[%w.]%d+[.eE][-+.%deE]*%f[%s,%]}]', function(number)
+      return (tonumber(number) or 0.5) % 1 == 0 and '0.5'
+    end)
+    return marked ~= text and marked or nil
+  end
+
   local function tableIn(value) return type(value) == 'table' and value or {} end
 
   -- Whether `decodeExactly`, which takes several times as long, may read this value differently.
@@ -111,6 +121,16 @@ local function openMessageReader(store)
       isReadable = isReadable and isRead
     end
     assert(isReadable)
+  end
+
+  -- Returns the message with its whole floats marked (`markWholeFloats`): those of its headers, or else those of the
+  -- arguments that were read. Nil if there are none.
+  local function withMarkedFloats(message, inHeaders)
+    local marked = markWholeFloats(inHeaders and message.text or message.body or '')
+    if not marked then return end
+    local copy = {text = message.text, envelope = message.envelope, headers = message.headers, task = message.task, body = message.body}
+    if inHeaders then copy.text, copy.headers = marked, decodeExactly(marked).headers else copy.body = marked end
+    return copy
   end
 
   local function textOf(value) return type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value) end
@@ -196,6 +216,6 @@ local function openMessageReader(store)
   return {
     decodeExactly = decodeExactly, canonical = canonical, tableIn = tableIn, isDoubtful = isDoubtful,
     allArgumentsOf = allArgumentsOf, firstValueOf = firstValueOf, textOf = textOf, keyOf = keyOf, etaOf = etaOf,
-    readMessage = readMessage, isSentBack = isSentBack, withField = withField, withHeader = withHeader,
+    withMarkedFloats = withMarkedFloats, readMessage = readMessage, isSentBack = isSentBack, withField = withField, withHeader = withHeader,
   }
 end

@@ -105,8 +105,8 @@ export class RedisCacheStore implements CacheStore {
 }
 
 /** The scripts rely on this order of the fields. */
-function originText({ task, version, workflow, images }: CacheOrigin): string {
-  return JSON.stringify({ task, version, workflow, images });
+function originText({ task, version, workflow, images, release }: CacheOrigin): string {
+  return JSON.stringify({ task, version, workflow, images, release });
 }
 
 function parseMetadata(key: string, text: string | null | undefined): CacheEntryMetadata | undefined {

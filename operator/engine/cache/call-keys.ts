@@ -1,6 +1,7 @@
-// Computes the cache keys of a run's due tasks from their name, arguments and cache version. A chunk or batch also gets
-// one key for each item. The work per pass (one decide-and-write cycle of the engine) is limited, so that a large map
-// cannot block the operator.
+// Computes the cache keys of a run's due tasks from their name, arguments, headers, queue and cache version. A chunk or
+// batch also gets one key for each item. The work per pass (one decide-and-write cycle of the engine) is limited, so
+// that a large map cannot block the operator.
+import { quote } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { itemsExceedCache, type CacheLimits } from '#core/cache/cache-entry.ts';
@@ -8,15 +9,21 @@ import { cachedItemsOf } from '#core/cache/uses-cache.ts';
 import type { CachePolicy } from '#core/canvas/element.ts';
 import { stepAt, type MapStep, type TaskStep } from '#core/canvas/plan.ts';
 import { joinListItems } from '#core/celery/values/list-parts.ts';
+import { baggageHeader } from '#core/telemetry/trace.ts';
+import { isEscalated } from '#core/workflow/evaluate/routing-class.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { callOf, callWithItems, orByReference, type Call } from '#core/workflow/publish/call.ts';
+import { clientHeadersOf } from '#core/workflow/publish/headers.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
 import { groupingOf } from '#core/workflow/state/item-groups.ts';
 import { slotOf } from '#core/workflow/state/layout.ts';
+import { retriesAt } from '#core/workflow/state/slots.ts';
 import { TextsLeft, type UnfetchedTexts } from '#core/workflow/state/unfetched-texts.ts';
 import { itemTextsOf } from '#core/workflow/values/member-items.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { cacheKeyOf, itemKeyOf } from '#io/cache/cache-store.ts';
+import type { Route } from '../ports/route.ts';
+import type { CachingRun } from './cache-ports.ts';
 import { withContentDigests } from './list-digests.ts';
 
 /** One member of a task with `cache`. */
@@ -25,14 +32,17 @@ export interface CachedTask {
   readonly step: TaskStep;
   readonly member: number;
   readonly policy: CachePolicy;
+  /** Undefined while the task has no queue. */
+  readonly route: Route | undefined;
 }
+
+/** What cache keys depend on. */
+export type KeyedRun = Pick<CachingRun, 'view' | 'settings' | 'routeOf'>;
 
 export interface Keys {
   /** Undefined if the call cannot be built. Such a task is handled like an uncached one, and fails or waits there. */
   readonly key: string | undefined;
-  /**
-   * For a chunk or batch: the key of each item. Its results are stored under these, and `key` only finds older entries.
-   */
+  /** For a chunk or batch: the key of each item. Its results are stored under these, and not under `key`. */
   readonly items?: readonly string[];
 }
 
@@ -57,22 +67,32 @@ export function entryKeysOf({ key, items }: Keys): readonly string[] {
   return items ?? (key === undefined ? [] : [key]);
 }
 
-/** Undefined if the task of this state slot has no `cache`. */
-export function cachedTaskAt({ plan, state }: RunView, at: number): CachedTask | undefined {
-  const { step: index, member } = stepMemberOfSlot(state.maps, at);
-  const step = stepAt(plan, index);
-  return step.kind === 'Task' && step.cache !== undefined ? { at, step, member, policy: step.cache } : undefined;
+/**
+ * Returns a function that finds the task of a state slot, or undefined if it has no `cache`. Use it only briefly: it
+ * looks up each route once.
+ */
+export function cachedTaskFinder(run: KeyedRun): (at: number) => CachedTask | undefined {
+  const { plan, state } = run.view;
+  const routes = new Map<number, Route | undefined>();
+  return (at) => {
+    const { step: index, member } = stepMemberOfSlot(state.maps, at);
+    const step = stepAt(plan, index);
+    if (step.kind !== 'Task' || step.cache === undefined) return undefined;
+    const way = isEscalated(step, retriesAt(state.slots, at)) ? index + plan.steps.length : index;
+    if (!routes.has(way)) routes.set(way, run.routeOf(at));
+    return { at, step, member, policy: step.cache, route: routes.get(way) };
+  };
 }
 
 /** Computes the keys of as many of these tasks as one pass would publish, starting with the first. */
-export function keysOf(view: RunView, tasks: readonly CachedTask[], bounds?: CacheLimits): CallKeys {
+export function keysOf(run: KeyedRun, tasks: readonly CachedTask[], bounds?: CacheLimits): CallKeys {
   const [calls, needs]: [KeyedCall[], UnfetchedTexts[]] = [[], []];
   let [length, count] = [0, 0];
   for (const task of tasks) {
     if (needs.length >= maxPendingFetches) break;
     if (length > limits.publishedBytesPerCall || count >= maxKeysPerPass) return { calls, needs, hasMore: true };
     try {
-      const { keys, characters } = keysOfTask(view, task, bounds);
+      const { keys, characters } = keysOfTask(run, task, bounds);
       calls.push({ ...task, ...keys });
       [length, count] = [length + characters, count + (keys.items?.length ?? 0)];
     } catch (error) {
@@ -90,13 +110,14 @@ export interface ComputedKeys {
   readonly characters: number;
 }
 
-function keysOfTask(view: RunView, task: CachedTask, bounds: CacheLimits | undefined): ComputedKeys {
+function keysOfTask(run: KeyedRun, task: CachedTask, bounds: CacheLimits | undefined): ComputedKeys {
+  const { view } = run;
   const { step, member } = task;
   const map = cachedItemsOf(view.plan, step.map);
   if (map !== undefined && !itemsExceedCache(fullMembersOf(view, map.map, member), map.map.chunk ?? 1, bounds))
-    return keysOfItems(view, task, itemTextsOf(view, map.map, member));
+    return keysOfItems(run, task, itemTextsOf(view, map.map, member));
   const due = callOf(view, step, member, noOutcome);
-  return due.form === 'Plain' ? keysOfCall(view, due.call, task) : { keys: { key: undefined }, characters: 0 };
+  return due.form === 'Plain' ? keysOfCall(run, due.call, task) : { keys: { key: undefined }, characters: 0 };
 }
 
 /** How many members a map would have without groups, as `ItemSorter` counted them. */
@@ -107,10 +128,11 @@ function fullMembersOf({ plan, state }: RunView, map: MapStep, member: number): 
 }
 
 /** The keys of a chunk or batch with these items. Its map need not have begun. Throws as `callOf` does. */
-export function keysOfItems(view: RunView, task: Omit<CachedTask, 'at'>, items: readonly JsonText[]): ComputedKeys {
+export function keysOfItems(run: KeyedRun, task: Omit<CachedTask, 'at'>, items: readonly JsonText[]): ComputedKeys {
+  const { view } = run;
   const keysWith = (some: readonly JsonText[]): ComputedKeys => {
     const make = (each: RunView): Call => callWithItems(each, task.step, task.member, joinListItems(some));
-    return keysOfCall(view, view.state.hasValueStore === true ? orByReference(view, make) : make(view), task);
+    return keysOfCall(run, view.state.hasValueStore === true ? orByReference(view, make) : make(view), task);
   };
   const { keys, characters } = keysWith(items);
   const empty = keys.key === undefined ? undefined : keysWith([]).keys.key;
@@ -118,9 +140,19 @@ export function keysOfItems(view: RunView, task: Omit<CachedTask, 'at'>, items: 
   return { keys: { ...keys, items: items.map((item) => itemKeyOf(empty, item)) }, characters };
 }
 
-function keysOfCall({ state }: RunView, call: Call, { policy, step }: Omit<CachedTask, 'at'>): ComputedKeys {
+function keysOfCall({ view, settings }: KeyedRun, call: Call, task: Omit<CachedTask, 'at'>): ComputedKeys {
+  const { policy, step, member, route } = task;
   const characters = call.args.reduce((sum, text) => sum + text.length, call.kwargs.length);
-  return { keys: { key: cacheKeyOf(withContentDigests(state, call), policy.version, step.binary) }, characters };
+  if (route === undefined) return { keys: { key: undefined }, characters };
+  const headers = [...clientHeadersOf(view.plan, { step: step.index, member })];
+  if (settings.trace?.baggage !== undefined) headers.push([baggageHeader, quote(settings.trace.baggage)]);
+  const key = cacheKeyOf(withContentDigests(view.state, call), {
+    version: policy.version,
+    isBinary: step.binary === true,
+    queue: [route.broker, route.queue],
+    headers,
+  });
+  return { keys: { key }, characters };
 }
 
 function noOutcome(): never {

@@ -28,8 +28,10 @@ export class DueCalls {
     this.#shared = shared;
   }
 
-  get(at: number): KeyedCall | undefined {
-    return this.#calls.get(at)?.call;
+  /** Undefined also if the task has moved to another queue since its key was computed. */
+  get({ at, route }: CachedTask): KeyedCall | undefined {
+    const call = this.#calls.get(at)?.call;
+    return call?.route?.queue === route?.queue && call?.route?.broker === route?.broker ? call : undefined;
   }
 
   isMiss(at: number): boolean {
@@ -44,7 +46,7 @@ export class DueCalls {
 
   /** Drops the calls of all other tasks. Returns the tasks that have no call here. */
   keepOnly(tasks: readonly CachedTask[]): readonly CachedTask[] {
-    const wanted = new Set(tasks.map(({ at }) => at));
+    const wanted = new Set(tasks.flatMap((task) => this.get(task)?.at ?? []));
     for (const at of this.#calls.keys()) if (!wanted.has(at)) this.take(at);
     return tasks.filter(({ at }) => !this.#calls.has(at));
   }

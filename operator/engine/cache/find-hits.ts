@@ -5,17 +5,25 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
 import { otherImageOf } from '#core/cache/entry-images.ts';
+import { isOfRelease } from '#core/cache/entry-release.ts';
 import { neutralizeReferences, hasListParts, hasReference } from '#core/celery/values/large-value.ts';
-import { itemCount, joinListItems } from '#core/celery/values/list-parts.ts';
+import { joinListItems } from '#core/celery/values/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';
 import { readSlot } from '#core/workflow/state/slots.ts';
 import { maxCacheReplyBytes } from '#io/cache/cache-store.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
-import type { CachedTask } from './call-keys.ts';
+import { entryKeysOf, type CachedTask, type Keys } from './call-keys.ts';
 import type { CallWithKey } from './due-calls.ts';
-import { usableEntries, entryRequirementsOf, type CacheLookup, type EntryRequirements } from './usable-entries.ts';
+import {
+  usableEntries,
+  entryRequirementsOf,
+  servingCodeOf,
+  type CacheLookup,
+  type EntryRequirements,
+  type ServingCode,
+} from './usable-entries.ts';
 
 /** A due task whose result is in the cache. */
 export interface Hit extends CachedTask {
@@ -32,7 +40,12 @@ export async function findHits(
   calls: readonly CallWithKey[],
   ports: CachePorts,
 ): Promise<{ readonly hits: readonly Hit[]; readonly misses: readonly CallWithKey[] }> {
-  const requested = calls.map((call) => ({ call, wants: entryRequirementsOf(run, call, ports) }));
+  const codes = new Map<string | undefined, ServingCode>();
+  const requested = calls.map((call) => {
+    const code = codes.get(call.route?.taskQueue) ?? servingCodeOf(ports.cache, call.route);
+    codes.set(call.route?.taskQueue, code);
+    return { call, wants: entryRequirementsOf(run, call, code) };
+  });
   const lookups = requested.flatMap(({ call, wants }) => lookupsOf(call, wants));
   const replies = usableEntries(run, lookups, ports);
   const [hits, misses]: [Hit[], CallWithKey[]] = [[], []];
@@ -47,19 +60,9 @@ export async function findHits(
   return { hits, misses };
 }
 
-/** The lookups for a call: the key of the whole call, then the key of each item. */
-export function lookupsOf(
-  { key, items = [] }: Pick<CallWithKey, 'key' | 'items'>,
-  wants: EntryRequirements,
-): readonly CacheLookup[] {
-  return [key, ...items].map((each) => ({ key: each, wants }));
-}
-
-/**
- * Whether the entry of a whole call has one result per item. Any task with a list as its argument may have produced it.
- */
-export function coversAllItems(whole: CacheEntry | undefined, items: number): whole is CacheEntry {
-  return whole !== undefined && itemCount(whole.result) === items;
+/** The lookups for a call: its key, or the key of each item of a chunk or batch. */
+export function lookupsOf(keys: Keys, wants: EntryRequirements): readonly CacheLookup[] {
+  return entryKeysOf(keys).map((key) => ({ key, wants }));
 }
 
 interface Found {
@@ -73,10 +76,10 @@ async function resultOf(
   { step, items }: CallWithKey,
   replies: ReturnType<typeof usableEntries>,
 ): Promise<Found | undefined> {
-  const whole = (await replies.next()).value;
-  if (items === undefined) return whole && { result: whole.result, entries: [whole] };
-  const found = await listOf(items.length, resultLimitOf(view.plan, step.index, view.payloadLimits), replies);
-  return found ?? (coversAllItems(whole, items.length) ? { result: whole.result, entries: [whole] } : undefined);
+  if (items !== undefined)
+    return listOf(items.length, resultLimitOf(view.plan, step.index, view.payloadLimits), replies);
+  const entry = (await replies.next()).value;
+  return entry && { result: entry.result, entries: [entry] };
 }
 
 /**
@@ -100,12 +103,15 @@ async function listOf(
 }
 
 function hitOf(
-  { at, step, member, policy }: CachedTask,
+  { at, step, member, policy, route }: CachedTask,
   { result, entries }: Found,
-  { images }: EntryRequirements,
+  { images, release }: EntryRequirements,
 ): Hit {
-  const otherImage = entries.map(({ origin }) => otherImageOf(origin, images)).find((each) => each !== undefined);
-  return { at, step, member, policy, result, otherImage, workflow: entries.at(-1)?.origin.workflow ?? '' };
+  const otherImage = entries
+    .filter(({ origin }) => !isOfRelease(origin, release))
+    .map(({ origin }) => otherImageOf(origin, images))
+    .find((each) => each !== undefined);
+  return { at, step, member, policy, route, result, otherImage, workflow: entries.at(-1)?.origin.workflow ?? '' };
 }
 
 /**

@@ -13,8 +13,8 @@ import { itemsOfMap } from '#core/workflow/values/value.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { keysOfItems, maxKeysPerPass } from './call-keys.ts';
-import { coversAllItems, lookupsOf } from './find-hits.ts';
-import { usableEntries, entryRequirementsOf } from './usable-entries.ts';
+import { lookupsOf } from './find-hits.ts';
+import { usableEntries, entryRequirementsOf, servingCodeOf } from './usable-entries.ts';
 
 /** The sorting progress of a map that is about to begin. */
 interface Sorting {
@@ -87,12 +87,10 @@ export class ItemSorter {
   }
 
   async #sortMemberItems({ of, items }: MemberItems, replies: ReturnType<typeof usableEntries>): Promise<void> {
-    const isWhole = coversAllItems((await replies.next()).value, items.length);
-    const missed: number[] = [];
-    for (const at of items.keys()) if ((await replies.next()).value === undefined) missed.push(at);
-    const groups = of.groups.subarray(of.sorted, of.sorted + items.length);
-    groups.fill(isWhole && missed.length > 0 ? itemGroups.InCachedCall : itemGroups.Cached);
-    for (const at of isWhole ? [] : missed) groups[at] = this.#groupOfMiss(of, items[at] ?? '');
+    for (const [at, key] of items.entries()) {
+      const isHit = (await replies.next()).value !== undefined;
+      of.groups[of.sorted + at] = isHit ? itemGroups.Cached : this.#groupOfMiss(of, key);
+    }
     of.sorted += items.length;
   }
 
@@ -138,7 +136,8 @@ export class ItemSorter {
     const cached = this.#itemsOf(this.#stepAt(slot));
     if (cached === undefined) return false;
     const { map, step, policy } = cached;
-    const task = { at: step.index, step, policy, member: stepMemberOfSlot(view.state.maps, slot).member };
+    const route = this.#run.routeOf(step.index);
+    const task = { at: step.index, step, policy, route, member: stepMemberOfSlot(view.state.maps, slot).member };
     const all = itemsOfMap(view.plan, view.state, map, task.member);
     if (itemsExceedCache(memberCount(map, all), map.chunk ?? 1, this.#ports.cache.bounds)) return false;
     const of = this.#maps.get(slot) ?? {
@@ -147,10 +146,10 @@ export class ItemSorter {
       newKeyPrefixes: new Set<number>(),
     };
     this.#maps.set(slot, of);
-    const wants = entryRequirementsOf(this.#run, task, this.#ports);
+    const wants = entryRequirementsOf(this.#run, task, servingCodeOf(this.#ports.cache, route));
     for (let next = of.sorted; next < of.groups.length && hasCapacity(batch);) {
       const indexes = itemIndexes(map, undefined, next / (map.chunk ?? 1), all.count);
-      const { keys, characters } = keysOfItems(view, task, textsOfItems(all, indexes));
+      const { keys, characters } = keysOfItems(this.#run, task, textsOfItems(all, indexes));
       if (keys.key === undefined || keys.items === undefined) return false;
       batch.portions.push({ of, key: keys.key, items: keys.items, wants });
       batch.keys += indexes.length;

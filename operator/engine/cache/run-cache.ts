@@ -2,6 +2,7 @@
 // flight in another run, and stores new results. A due task with `cache` is neither published nor counted as demand
 // until its lookup has missed.
 import { chunksOf } from '#core/base/chunks.ts';
+import { defined } from '#core/base/defined.ts';
 import { sizeOfResult, type NewEntry } from '#core/cache/cache-entry.ts';
 import type { CacheObservations } from '#core/cache/cache-status.ts';
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
@@ -18,7 +19,7 @@ import { isCachedAt, isInFlight, readSlot, slotStateAt } from '#core/workflow/st
 import type { CacheStore, CacheWriteResult } from '#io/cache/cache-store.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
-import { cachedTaskAt, entryKeysOf, keysOf, maxKeysPerPass, type CachedTask, type KeyedCall } from './call-keys.ts';
+import { cachedTaskFinder, entryKeysOf, keysOf, maxKeysPerPass, type CachedTask, type KeyedCall } from './call-keys.ts';
 import { DueCalls } from './due-calls.ts';
 import { findHits, storeHits, type Hit } from './find-hits.ts';
 import { missingValuesIn } from './missing-cached-values.ts';
@@ -111,7 +112,9 @@ export class RunCache implements CacheObservations {
       const slot = readSlot(view.state.slots, at);
       if (!isInFlight(slot.state) || slot.attempt !== attempt || round !== identity.round) this.#endCall(at);
     }
-    const { calls, needs, hasMore } = keysOf(view, this.#unknownInFlight(), this.#ports.cache.bounds);
+    const cachedTaskAt = cachedTaskFinder(this.#run);
+    const tasks = this.#unknownInFlight().flatMap((at) => cachedTaskAt(at) ?? []);
+    const { calls, needs, hasMore } = keysOf(this.#run, tasks, this.#ports.cache.bounds);
     for (const call of calls) this.#beginCall(call);
     supplies.need(needs);
     if (hasMore || needs.length > 0) return { did: hasMore ? 'Something' : 'Nothing' };
@@ -137,8 +140,9 @@ export class RunCache implements CacheObservations {
     this.#hits = [];
     if (folders.length > 0) await this.#ports.cache.store.dropValues(folders);
     await this.#sorter.sort();
-    const due = isPaused(this.#run) ? [] : view.evaluation.due.flatMap((at) => cachedTaskAt(view, at) ?? []);
-    const { calls, needs } = keysOf(view, this.#due.keepOnly(due), this.#ports.cache.bounds);
+    const cachedTaskAt = cachedTaskFinder(this.#run);
+    const due = isPaused(this.#run) ? [] : view.evaluation.due.flatMap((at) => cachedTaskAt(at) ?? []);
+    const { calls, needs } = keysOf(this.#run, this.#due.keepOnly(due), this.#ports.cache.bounds);
     for (const call of calls) this.#due.add(call);
     supplies.need(needs);
     this.#lacksTexts = needs.length > 0;
@@ -170,8 +174,9 @@ export class RunCache implements CacheObservations {
     const isPlain = (way: number): boolean => !('cache' in stepAt(plan, stepOfRoutingClass(alike, way).step));
     const dueCounts = new Map([...evaluation.dueCounts].filter(([way]) => listed.length > 0 && isPlain(way)));
     const chosen = new Set<string>();
+    const cachedTaskAt = cachedTaskFinder(this.#run);
     const due = listed.filter((at) => {
-      const task = cachedTaskAt(view, at);
+      const task = cachedTaskAt(at);
       if (task === undefined) return true;
       if (!this.#maySend(task, chosen)) return false;
       const way = routingClassOf(alike, task.step, state.slots, at);
@@ -229,8 +234,9 @@ export class RunCache implements CacheObservations {
   }
 
   /** `chosen` has the keys of the calls that this pass may already publish. */
-  #maySend({ at }: CachedTask, chosen: Set<string>): boolean {
-    const call = this.#due.get(at);
+  #maySend(task: CachedTask, chosen: Set<string>): boolean {
+    const { at } = task;
+    const call = this.#due.get(task);
     if (call === undefined) {
       // No extra pass is needed for a call that waits for stored results: the fetch triggers one.
       this.#hasMore ||= !this.#lacksTexts;
@@ -266,14 +272,14 @@ export class RunCache implements CacheObservations {
     return isAccepted ? entriesOf(this.#run, call, seen, this.#ports) : [];
   }
 
-  #unknownInFlight(): readonly CachedTask[] {
+  /** The state slots of the cached calls in flight whose keys are not known. */
+  #unknownInFlight(): readonly number[] {
     const { plan, state } = this.#run.view;
-    const tasks: CachedTask[] = [];
-    forEachTaskSlot(plan, state.maps, (step, member, at) => {
-      if (step.cache !== undefined && isInFlight(slotStateAt(state.slots, at)) && !this.#sent.has(at))
-        tasks.push({ at, step, member, policy: step.cache });
+    const slots: number[] = [];
+    forEachTaskSlot(plan, state.maps, (step, _member, at) => {
+      if (step.cache !== undefined && isInFlight(slotStateAt(state.slots, at)) && !this.#sent.has(at)) slots.push(at);
     });
-    return tasks;
+    return slots;
   }
 
   #beginCall(call: KeyedCall): void {
@@ -336,8 +342,10 @@ function entriesOf(
   const results = call.items === undefined ? [whole] : listItems(whole);
   if (results?.length !== keys.length) return [];
   const { version, ttlMs } = call.policy;
-  const images = cache.images?.possible(run.routeOf(call.at)?.taskQueue, worker) ?? [];
-  const made = { task: call.step.task, version, workflow: run.settings.run.name };
+  const taskQueue = call.route?.taskQueue;
+  const images = cache.images?.possible(taskQueue, worker) ?? [];
+  const release = cache.releases === undefined ? '' : cache.releases.ofWorker(taskQueue, worker);
+  const made = { task: call.step.task, version, workflow: run.settings.run.name, ...defined({ release }) };
   const origin = images.length === 0 ? made : { ...made, images };
   return results.flatMap((result, at) => {
     const size = sizeOfResult(result);

@@ -1,15 +1,16 @@
 // Reads entries from the task result cache, and filters out those that a task cannot use: too old, too large, made by
-// the wrong image, or with a large value that no longer exists.
+// another release, or with a large value that no longer exists.
 import { chunksOf } from '#core/base/chunks.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
-import { isProducedByImages } from '#core/cache/entry-images.ts';
+import { acceptsRelease } from '#core/cache/entry-release.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import { tasksReadByConditions } from '#core/canvas/read-values.ts';
 import { storedReferences } from '#core/celery/values/large-value.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { joinFor } from '#core/workflow/publish/join.ts';
+import type { Route } from '../ports/route.ts';
 import { valuesAboveOf } from '../ports/values-above.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { maxKeysPerPass, type CachedTask } from './call-keys.ts';
@@ -25,6 +26,8 @@ export interface EntryRequirements {
   readonly maxAgeMs: number;
   /** The images of the pools that would run the task. */
   readonly images: readonly string[];
+  /** The release that would run the task. Undefined if that is not known. */
+  readonly release: string | undefined;
   /**
    * Whether the task could return this result in the current run. A condition, for example, cannot read a large value.
    */
@@ -34,24 +37,31 @@ export interface EntryRequirements {
 /** How many large values are checked for existence concurrently. */
 const valueCheckConcurrency = 32;
 
+/** The code that would run a task. */
+export type ServingCode = Pick<EntryRequirements, 'images' | 'release'>;
+
+export function servingCodeOf({ images, releases }: CachePorts['cache'], route: Route | undefined): ServingCode {
+  const taskQueue = route?.taskQueue;
+  return {
+    images: images?.wanted(taskQueue) ?? [],
+    release: releases === undefined ? '' : releases.current(taskQueue),
+  };
+}
+
 export function entryRequirementsOf(
-  run: CachingRun,
-  { at, step, member, policy }: CachedTask,
-  { cache }: CachePorts,
+  { view }: CachingRun,
+  { step, member, policy, route }: CachedTask,
+  code: ServingCode,
 ): EntryRequirements {
-  const { view } = run;
-  const route = run.routeOf(at);
-  const images = cache.images?.wanted(route?.taskQueue) ?? [];
   const maxBytes = resultLimitOf(view.plan, step.index, view.payloadLimits);
   const storedAbove = Math.min(valuesAboveOf(view, step, route) ?? Infinity, alsoStoredAbove(view, step, member));
   const needsPreview = step.binary === true && tasksReadByConditions(view.plan).has(step.index);
   const fits = ({ result, folder, largeBytes, origin }: CacheEntry): boolean => {
-    if (policy.sameImage === true && !isProducedByImages(origin, images)) return false;
-    // The entries of releases before 0.9.0 have no preview.
+    if (!acceptsRelease(policy, origin, code.release)) return false;
     if (needsPreview && storedReferences(result).some(({ preview }) => preview === undefined)) return false;
     return folder === '' ? !isLongerThan(result, maxBytes) : largeBytes > storedAbove;
   };
-  return { maxAgeMs: policy.ttlMs, images, fits };
+  return { maxAgeMs: policy.ttlMs, ...code, fits };
 }
 
 /**

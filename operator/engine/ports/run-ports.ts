@@ -45,6 +45,16 @@ export interface RunsCache {
   readonly hasValue: (url: string) => Promise<boolean>;
   /** Default: no task has an image. */
   readonly images?: TaskImages | undefined;
+  /** Default: the code of tasks never changes. */
+  readonly releases?: TaskReleases | undefined;
+}
+
+/** Identifies the code and variables that serve a TaskQueue, by the TaskQueue's name. Undefined means unknown. */
+export interface TaskReleases {
+  /** The release that would run a task now. */
+  current(taskQueue: string | undefined): string | undefined;
+  /** The release of the worker that has just ended a task. */
+  ofWorker(taskQueue: string | undefined, worker: string | undefined): string | undefined;
 }
 
 /** Looks up the container images that serve a TaskQueue, by the TaskQueue's name. */

@@ -15,7 +15,7 @@ import type { ConnectionRef, OpenConnection } from '../../connections/connection
 import type { RevokedIds } from '../client-ids/revoked-ids.ts';
 import { RunEngine } from '../run-engine.ts';
 import type { Route } from '../ports/route.ts';
-import type { Fencing, RunLog, RunPorts, TaskImages } from '../ports/run-ports.ts';
+import type { Fencing, RunLog, RunPorts, TaskImages, TaskReleases } from '../ports/run-ports.ts';
 import type { RunsMemory } from '../memory/runs-memory.ts';
 import { cacheOnRedis, type CacheConfig } from './cache-on-redis.ts';
 import { resultsOnRedis } from './results-on-redis.ts';
@@ -38,6 +38,7 @@ export interface EngineOnRedisOptions extends Pick<RunPorts, 'apiServerNowMs'> {
   readonly cacheConfig?: CacheConfig | undefined;
   /** Default: no task has an image. */
   readonly imagesIn?: (namespace: string) => TaskImages;
+  readonly releasesIn?: (namespace: string) => TaskReleases;
   /** Limits the memory that runs use in this operator. Default: unlimited. */
   readonly memory?: RunsMemory | undefined;
   readonly onExpired?: (namespace: string, route: Route) => void;
@@ -66,7 +67,11 @@ export function engineOnRedis(
       addressOf: addressesFrom(connection, options),
     }),
     results: resultsOnRedis(connection),
-    cache: { ...cacheOnRedis(connection, options.cacheConfig), images: options.imagesIn?.(connection.ref.namespace) },
+    cache: {
+      ...cacheOnRedis(connection, options.cacheConfig),
+      images: options.imagesIn?.(connection.ref.namespace),
+      releases: options.releasesIn?.(connection.ref.namespace),
+    },
     broker: {
       ...broker,
       subscribeToShutdowns: (listener) =>

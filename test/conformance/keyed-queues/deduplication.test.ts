@@ -1,9 +1,12 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import { entries } from '#core/base/json-span.ts';
+import { stringifyJson } from '#core/base/json-text.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { replacedCallsHeader } from '#core/celery/headers/running-primary.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { endUniqueLua } from '#io/brokers/lua-scripts.ts';
+import { cacheKeyOf } from '#io/cache/cache-store.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from './keyed-queues-lab.ts';
 
@@ -33,8 +36,84 @@ async function lab(rules: Rules) {
 }
 
 const withHeaders = (id: string, headers: object): string => call(id, '[1]', '{}', headers);
+const withHeaderText = (id: string, headers: string): string =>
+  withHeaders(id, { own: 0 }).replace('"own":0', headers.slice(1, -1) || '"own":null');
+
+function cacheKeyWith(headers: string): string {
+  const context = { version: '', isBinary: false, queue: ['redis', 'jobs'], headers: entries(headers) ?? [] } as const;
+  return cacheKeyOf({ task: 'work', args: [], kwargs: stringifyJson({}) }, context);
+}
+
+const sentry = 'sentry-trace_id=4f,sentry-sample_rand=0.25';
+
+/** Lua applies the rule for `unique`, and TypeScript for the cache. */
+const headerPairs = [
+  ['{"tenant":"a"}', '{}', 'different'],
+  ['{"stamps":{"tenant":"a"}}', '{"stamps":{"tenant":"b"}}', 'different'],
+  ['{"stamps":{"group":"a"}}', '{"stamps":{"group":"b"}}', 'different'],
+  ['{"headers":{"tenant":"a"}}', '{"headers":{"tenant":"b"}}', 'different'],
+  ['{"tenant":[]}', '{"tenant":{}}', 'different'],
+  ['{"task id":1}', '{"task id":2}', 'different'],
+  ['{"org":9007199254740992}', '{"org":9007199254740993}', 'different'],
+  ['{"share":1}', '{"share":1.0}', 'different'],
+  ['{"baggage":"tenant=a"}', '{"baggage":"tenant=b"}', 'different'],
+  ['{"Baggage":"tenant=a"}', '{"Baggage":"sentry-release=1"}', 'different'],
+  ['{"baggage":"tenant=a"}', '{"tenant":"a"}', 'different'],
+  ['{"baggage":"token=a=b"}', '{"baggage":"token=a=c"}', 'different'],
+  ['{"baggage":"a"}', '{"baggage":"b"}', 'different'],
+  ['{"baggage":["a"]}', '{"baggage":["b"]}', 'different'],
+  ['{"baggage":"account.id=1"}', '{"baggage":"account.id=2"}', 'different'],
+  [`{"headers":{"baggage":"${sentry},tenant=a"}}`, `{"headers":{"baggage":"${sentry},tenant=b"}}`, 'different'],
+  ['{"__django_structlog__":{"domain":"a"}}', '{"__django_structlog__":{"domain":"b"}}', 'different'],
+  ['{"__django_structlog__":{"user_id":1}}', '{"__django_structlog__":{"user_id":2}}', 'different'],
+  ['{}', '{"origin":"x","traceparent":"x","X-Request-ID":"x","sentry-trace":"x","arpeggio_step_id":"x"}', 'equal'],
+  ['{}', '{"headers":{"sentry-trace":"x"},"stamps":{},"tenant":null}', 'equal'],
+  ['{}', `{"baggage":"${sentry},session.id=7,llmobs.trace_id=8"}`, 'equal'],
+  ['{"baggage":"a=1,b=2"}', `{"baggage":"b = 2, ${sentry}, a=1,"}`, 'equal'],
+  ['{"tenant":"a"}', `{"tenant":"a","baggage":"${sentry}","headers":{"tenant":"a","baggage":"${sentry}"}}`, 'equal'],
+  ['{}', '{"__django_structlog__":{"request_id":"x","ip":"10.0.0.1","user_id":null,"parent_task_id":"y"}}', 'equal'],
+  ['{"org":{"a":1.0,"b":[]}}', '{"org":{"b":[], "a":1.0},"timelimit":[30.0,null]}', 'equal'],
+  ['{"org":7,"baggage":"v=1.0"}', `{"org":7,"baggage":"v=1.0,${sentry}"}`, 'equal'],
+] as const;
+
 const inMs = (ms: number): string => new Date(Date.now() + ms).toISOString();
 const HOUR_MS = 3_600_000;
+
+describe('deduplication (`unique`) of calls with numbers', () => {
+  describe.each([{}, { key: 'args[0]' }, { key: 'headers.absent | args[0]' }, { ignoreHeaders: ['*'] }])(
+    '%j',
+    (rule) => {
+      test.each([
+        ['1', '1.0'],
+        ['0', '-0.0'],
+        ['0.5', '1.0'],
+        ['10000000000000000', '1e+16'],
+        ['[1,1.0]', '[1.0,1]'],
+        ['{"a": 2.0, "b": 2}', '{"a": 2, "b": 2.0}'],
+        ['9007199254740992', '9007199254740993'],
+        ['[1.0, 123456789012345678901]', '[1.0, 123456789012345678902]'],
+      ])('merges %s and %s each only with itself', async (one, two) => {
+        const { send, drain, tend, client } = await lab({ unique: [{ task: 'work', ...rule }] });
+        await send([call('a1', `[${one}]`), call('b1', `[${two}]`), call('a2', `[${one}]`), call('b2', `[ ${two} ]`)]);
+        expect((await tend()).separatedByHeader).toBeUndefined();
+        expect((await drain()).flatMap((claim) => claim.split(' ')).toSorted()).toEqual(['a1', 'a2=a1', 'b1', 'b2=b1']);
+        expect(await client.keys('arp:lines:*')).toEqual(['arp:lines:jobs$state']);
+      });
+    },
+  );
+
+  test('tells 1 from 1.0 in a key that is an ignored header', async () => {
+    const { send, drain } = await lab({ unique: [{ task: 'work', key: 'headers.n', ignoreHeaders: ['*'] }] });
+    await send([withHeaderText('one', '{"n":1}'), withHeaderText('two', '{"n":1.0}')]);
+    expect(await drain()).toEqual(['one', 'two']);
+  });
+
+  test.each([{}, { key: 'args[0]' }])('ignores floats outside what the rule %j compares', async (rule) => {
+    const { send, drain } = await lab({ unique: [{ task: 'work', ...rule }] });
+    await send([call('one', '[1]'), call('two', '[1]', '{}, {"chain": [{"options": {"countdown": 5.0}}]}')]);
+    expect(await drain()).toEqual(['one', 'two=one']);
+  });
+});
 
 describe('deduplication (`unique`) of calls with custom message headers', () => {
   test.each([{}, { key: 'args[0]' }])(
@@ -47,34 +126,31 @@ describe('deduplication (`unique`) of calls with custom message headers', () => 
     },
   );
 
-  test.each([
-    [{ tenant: 'a' }, {}],
-    [{ stamps: { tenant: 'a' } }, { stamps: { tenant: 'b' } }],
-    [{ stamps: { group: 'a' } }, { stamps: { group: 'b' } }],
-    [{ headers: { tenant: 'a' } }, { headers: { tenant: 'b' } }],
-    [{ tenant: [] }, { tenant: {} }],
-    [{ 'task id': 1 }, { 'task id': 2 }],
-  ])('does not merge a call with the headers %j and a call with the headers %j', async (one, two) => {
+  test.each(headerPairs)('and the cache treat the headers %s and %s as %s', async (one, two, verdict) => {
     const { send, drain } = await lab({ unique: [{ task: 'work' }] });
-    await send([withHeaders('one', one), withHeaders('two', two)]);
-    expect(await drain()).toEqual(['one', 'two']);
-  });
-
-  test('does not merge calls whose tenant ids differ only beyond the precision of a double', async () => {
-    const { send, drain } = await lab({ unique: [{ task: 'work' }] });
-    await send(['2', '3'].map((id) => withHeaders(id, { org: 0 }).replace('"org":0', `"org":900719925474099${id}`)));
-    expect(await drain()).toEqual(['2', '3']);
+    await send([withHeaderText('one', one), withHeaderText('two', two)]);
+    expect(await drain()).toEqual(['one', verdict === 'equal' ? 'two=one' : 'two']);
+    expect(cacheKeyWith(one) === cacheKeyWith(two)).toBe(verdict === 'equal');
   });
 
   test.each([
-    [[], { origin: 'x', traceparent: 'x', 'X-Request-ID': 'x', 'sentry-trace': 'x', arpeggio_step_id: 'x' }],
-    [[], { headers: { 'sentry-trace': 'x' }, stamps: {}, tenant: null }],
     [['Sent-At', 'log_*'], { sent_at: 1, log_user: 'x' }],
-    [['*'], { tenant: 'x', stamps: { tenant: 'x' } }],
+    [['*'], { tenant: 'x', stamps: { tenant: 'x' }, baggage: 'tenant=x' }],
+    [['baggage'], { baggage: 'tenant=x' }],
+    [
+      ['baggage.user.id', '__django_structlog__.user_id'],
+      { baggage: 'user.id=7', __django_structlog__: { user_id: 7 } },
+    ],
   ])('with `ignoreHeaders` %j merges calls that differ only in the headers %j', async (ignoreHeaders, headers) => {
-    const { send, drain } = await lab({ unique: [{ task: 'work', ...(ignoreHeaders[0] ? { ignoreHeaders } : {}) }] });
+    const { send, drain } = await lab({ unique: [{ task: 'work', ignoreHeaders }] });
     await send([withHeaders('one', {}), withHeaders('two', headers)]);
     expect(await drain()).toEqual(['one', 'two=one']);
+  });
+
+  test('names the member of `baggage` that prevents deduplication', async () => {
+    const { send, tend } = await lab({ unique: [{ task: 'work' }] });
+    await send([1, 2].map((nth) => withHeaders(`m${nth}`, { baggage: `app=shop,visit=${nth}` })));
+    expect((await tend()).separatedByHeader).toEqual({ work: { header: 'baggage.visit', calls: 1 } });
   });
 
   test("gives a retried call's result to its duplicates, although a header has changed in the retry", async () => {

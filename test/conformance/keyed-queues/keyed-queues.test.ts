@@ -137,7 +137,7 @@ describe('a queue with `perKey`, which groups its messages by a key such as the 
 
 describe('a queue with `unique`, which runs one of several equal calls and gives its result to the duplicates,', () => {
   test.each([
-    [['["é", 1.0]', '{"a": 1, "b": [2]}'], ['["\\u00e9",1]', '{"b":[2],"a":1}'], 'one'],
+    [['["é", 1.0]', '{"a": 1, "b": [2]}'], ['["\\u00e9",1e0]', '{"b":[2],"a":1}'], 'one'],
     [['[9007199254740993]'], ['[9007199254740992]'], 'one two'],
     [['[9007199254740993, "\\"[]"]'], ['[9007199254740993,"\\"[]"]'], 'one'],
     [['[1, []]'], ['[1, {}]'], 'one two'],

@@ -25,28 +25,20 @@ export class CacheModel {
 
   /** "Chunks and batches": the places of the items of each batch. The first argument of the call is the whole list. */
   batchesOf(call: CachedCall, size: number): number[][] {
-    const [list, ...rest] = call.args as [unknown[], ...unknown[]];
     const keys = keysOf(call);
-    const [asWhole, cached, fresh, repeated]: [number[], number[], number[], number[]] = [[], [], [], []];
-    for (const places of inBatches([...list.keys()], size)) {
-      const own = { ...call, args: [places.map((at) => list[at]), ...rest] };
-      const isWhole = this.#ofItems(own) === undefined && this.hit(own) !== undefined;
-      for (const at of places) {
-        const isRepeated = this.#underWay.includes(keys[at]!) || fresh.some((other) => keys[other] === keys[at]);
-        const isCached = this.#fresh(keys[at]!, call) !== undefined;
-        (isWhole ? asWhole : isCached ? cached : isRepeated ? repeated : fresh).push(at);
-      }
+    const [cached, fresh, repeated]: [number[], number[], number[]] = [[], [], []];
+    for (const [at, key] of keys.entries()) {
+      const isRepeated = this.#underWay.includes(key) || fresh.some((other) => keys[other] === key);
+      const isCached = this.#fresh(key, call) !== undefined;
+      (isCached ? cached : isRepeated ? repeated : fresh).push(at);
     }
     if (Math.min(cached.length, fresh.length) > 0) this.#occurred.add('hits taken out of batches');
     if (repeated.length > 0) this.#occurred.add('repeated item');
-    return [asWhole, cached, fresh, repeated].flatMap((group) => inBatches(group, size));
+    return [cached, fresh, repeated].flatMap((group) => inBatches(group, size));
   }
 
   hit(call: CachedCall): { readonly result: unknown } | undefined {
-    const whole = this.#fresh(JSON.stringify([call.task, call.cache.version ?? '', call.args]), call);
-    if (call.batch === undefined) return whole;
-    const fits = Array.isArray(whole?.result) && whole.result.length === keysOf(call).length;
-    return this.#ofItems(call) ?? (fits ? whole : undefined);
+    return call.batch === undefined ? this.#fresh(keysOf(call)[0]!, call) : this.#ofItems(call);
   }
 
   isUnderWay(call: CachedCall): boolean {

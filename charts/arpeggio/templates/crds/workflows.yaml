@@ -274,12 +274,12 @@ spec:
                         - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
                           message: must be a duration like 90s, 1h30m or 7d
                     version:
-                      description: Only cached results of the same version are used. Change it when the code or data of the task change. The default is an empty string.
+                      description: Only cached results of the same version are used. They outlast releases, so change it when the code or data of the task change.
                       type: string
                       maxLength: 255
                       nullable: true
                     sameImage:
-                      description: Ignore cached results from other images. The image name must match that of a WorkerPool of the queue.
+                      description: Ignore cached results from other releases of the queue's pools. The default is true without a version.
                       type: boolean
                       nullable: true
                   required:
@@ -1080,7 +1080,7 @@ spec:
                           sameImage:
                             type: boolean
                             nullable: true
-                            description: Ignore cached results from other images.
+                            description: Ignore cached results from other releases of the queue's pools.
                         required:
                           - ttl
                         nullable: true

@@ -1,0 +1,77 @@
+// Identifies the code and variables with which the pools of a TaskQueue run its tasks. The result cache uses an entry
+// only while they are those that computed it.
+import { podNameOf } from '#core/attempts/event-batch.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { keyOf } from '#io/kube/object.ts';
+import { digestOf } from '../../desired/digest.ts';
+import { appliedReleaseOf } from '../../desired/keep-template.ts';
+import { restartedAtAnnotation } from '../../desired/quota-rollout.ts';
+import { isLivePod } from '../workers/pod-facts.ts';
+import { canHavePods, type WorkerGroupDeps } from '../workers/worker-groups.ts';
+import { releaseOfPod, templateHashOf } from './release.ts';
+
+type Observed = WorkerGroupDeps['reflectors'];
+
+/**
+ * The id of a queue's release is a digest of the releases of all its pools, because any of them may take a task. It is
+ * empty for a queue without pools.
+ */
+export class QueueReleases {
+  readonly #namespace: string;
+  readonly #observed: Observed;
+
+  constructor(namespace: string, observed: Observed) {
+    this.#namespace = namespace;
+    this.#observed = observed;
+  }
+
+  /** The release that would run a task now. Undefined during a rollout, when either of two may. */
+  current(taskQueue: string | undefined): string | undefined {
+    const pools = this.#poolsOf(taskQueue);
+    return pools.every((pool) => this.#isRolledOut(pool))
+      ? joinReleases(pools.map((pool) => this.#ofTemplate(pool)))
+      : undefined;
+  }
+
+  /** The release that ran a task. Undefined if the queue has pools, and the worker is not in one of their pods. */
+  ofWorker(taskQueue: string | undefined, worker: string | undefined): string | undefined {
+    const pools = this.#poolsOf(taskQueue);
+    const pod = this.#observed.pods.get(`${this.#namespace}/${podNameOf(worker ?? '')}`);
+    const owner = pools.find((pool) => pod !== undefined && this.#observed.pods.group(keyOf(pool)).includes(pod));
+    if (pools.length > 0 && owner === undefined) return undefined;
+    return joinReleases(pools.map((pool) => (pool === owner ? this.#ofPod(pool, pod) : this.#ofTemplate(pool))));
+  }
+
+  /** Leaves out the pools that are switched off, unless all are. */
+  #poolsOf(taskQueue: string | undefined): readonly WorkerPool[] {
+    const { workerPools, pods } = this.#observed;
+    const all = workerPools.group(this.#namespace).filter(({ spec }) => spec.queues.includes(taskQueue ?? ''));
+    const active = all.filter((pool) => canHavePods(pool) || pods.group(keyOf(pool)).some(isLivePod));
+    return active.length === 0 ? all : active;
+  }
+
+  #isRolledOut(pool: WorkerPool): boolean {
+    const { deployments, pods } = this.#observed;
+    if (appliedReleaseOf(deployments.get(keyOf(pool))) !== templateHashOf(pool.spec)) return false;
+    const wanted = this.#ofTemplate(pool);
+    return pods.group(keyOf(pool)).every((pod) => !isLivePod(pod) || this.#ofPod(pool, pod) === wanted);
+  }
+
+  /** The Deployment's template is that of the previous release after an undo. */
+  #ofTemplate(pool: WorkerPool): string {
+    return this.#ofPod(pool, this.#observed.deployments.get(keyOf(pool))?.spec?.template);
+  }
+
+  /**
+   * A restart counts as a release here. It is how pods get the new contents of their ConfigMaps and Secrets, which the
+   * operator does not read.
+   */
+  #ofPod(pool: WorkerPool, pod: Parameters<typeof releaseOfPod>[0] = {}): string {
+    const release = releaseOfPod(pod, this.#observed.deployments.get(keyOf(pool)));
+    return `${release} ${pod.metadata?.annotations?.[restartedAtAnnotation] ?? ''}`;
+  }
+}
+
+function joinReleases(releases: readonly string[]): string {
+  return releases.length === 0 ? '' : digestOf([...new Set(releases)].toSorted().join());
+}
