@@ -97,7 +97,8 @@ dashboard:
   ingress:
     host: "" # empty: no Ingress
     className: ""
-    tlsSecretName: ""
+    tlsSecretName: "" # required with a host, unless externalTls is true
+    externalTls: false # TLS ends before the Ingress, as at a cloud load balancer
     annotations: {}
   # Who may connect if networkPolicy.enabled is true, as in a NetworkPolicy. Empty: any pod.
   allowedFrom: []

@@ -64,6 +64,10 @@ describe('the Helm chart', () => {
     { set: 'redis.enabld=true', says: "'enabld' not allowed" },
     { set: 'rabbitmq.enabled=true', says: 'rabbitmq.enabled needs redis.enabled=true' },
     { set: 'metrics.podMonitor.enabled=true', says: 'metrics.podMonitor.enabled needs metrics.enabled=true' },
+    {
+      set: 'dashboard.ingress.host=arpeggio.example.com',
+      says: 'set dashboard.ingress.tlsSecretName, or set dashboard.ingress.externalTls=true',
+    },
     { set: 'logLevel=loud', says: "at '/logLevel'" },
     { set: 'replicas=two', says: "at '/replicas'" },
     { set: 'image.digest=latest', says: "at '/image/digest'" },
@@ -170,6 +174,14 @@ describe('the Helm chart', () => {
     const service = manifests.find(({ metadata }) => metadata.name === 'arpeggio-dashboard');
     const labels = Object.entries(service?.metadata.labels ?? {}).map(([name, value]) => `${name}=${String(value)}`);
     expect(labels).toEqual(expect.arrayContaining(dashboardLabels.split(',')));
+  });
+
+  test.each([
+    { set: 'tlsSecretName=certificate', tls: [{ hosts: ['arpeggio.example.com'], secretName: 'certificate' }] },
+    { set: 'externalTls=true', tls: undefined },
+  ])('gives the dashboard an Ingress with $set', async ({ set, tls }) => {
+    const manifests = await rendered('dashboard.ingress.host=arpeggio.example.com', `dashboard.ingress.${set}`);
+    expect(manifests.filter(({ kind }) => kind === 'Ingress').map(({ spec }) => spec['tls'])).toEqual([tls]);
   });
 
   test('grants permissions only in the watched namespaces, if some are listed', async () => {

@@ -17,6 +17,9 @@ spec:
       targetPort: http
 {{- with .Values.dashboard.ingress }}
 {{- if .host }}
+{{- if not (or .tlsSecretName .externalTls) }}
+{{- fail (printf "dashboard.ingress.host is %s without TLS, so users' tokens would be sent unencrypted: set dashboard.ingress.tlsSecretName, or set dashboard.ingress.externalTls=true if TLS ends before the Ingress" .host) }}
+{{- end }}
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
