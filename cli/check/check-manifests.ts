@@ -34,6 +34,7 @@ import {
   type CheckedTemplate,
 } from './check-templates.ts';
 import { checkUniqueTasks } from './check-unique.ts';
+import { checkMistakenReferences } from './mistaken-references.ts';
 import { routedQueueOf } from './routed-queue.ts';
 import { suggestField } from './suggest-field.ts';
 
@@ -123,6 +124,7 @@ function checkManifest(manifest: Manifest, known: CheckContext): CheckedManifest
   const findings = [...objectFindings, ...altered, ...specFindings].map((finding) =>
     suggestValue(suggestField(finding, manifest.kind)),
   );
+  findings.push(...checkMistakenReferences(manifest));
   return objectFindings.length > 0 ? { findings } : { findings, ...sound };
 }
 

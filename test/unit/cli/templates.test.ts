@@ -36,7 +36,10 @@ test.each([
     objects: [template.replace('$parameter: tag', '$schedule: time')],
     says: [/error: spec: contains \{"\$schedule": …\}, which is not allowed in a template; use a parameter here/],
   },
-  { objects: [template.replace('args: [', `args: ['{"$schedule": "time"}', `)], says: [] },
+  {
+    objects: [template.replace('args: [', `args: ['{"$schedule": "time"}', `)],
+    says: [/warning: .* would get this text/],
+  },
   {
     objects: [
       `${head('CronWorkflow', 'hourly')}  every: 1h\n  workflow: { task: load, args: [{ $parameter: rows }] }\n`,
