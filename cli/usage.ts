@@ -78,7 +78,7 @@ would store differently from how they are written. Draws the graph of each Workf
 
 Options
   -A, --app MODULE    a Celery app, as passed to celery -A: check the names of tasks, their arguments and their queues
-  -t, --tasks PATH    the same for a Python file; for TypeScript modules, warn about unknown task names; may be repeated
+  -t, --tasks PATH    the same for a Python file; for TypeScript modules, check task names and arguments; may be repeated
       --python PATH   the Python of the app, or its virtualenv; default: the active one
   -g, --graph STYLE   text (default), mermaid, or none
   -o, --output FORMAT text (default), or json: a list of findings instead of graphs

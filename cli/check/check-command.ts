@@ -11,9 +11,10 @@ import { titleOf, type Manifest } from '../manifest/manifest.ts';
 import { parseManifests } from '../manifest/parse-manifests.ts';
 import { positionIn } from '../manifest/position.ts';
 import { readSource } from '../manifest/read-source.ts';
+import { checkModuleCalls } from '../local/check-module-calls.ts';
 import { describeParameter } from '../local/template-parameters.ts';
 import { splitTaskSources } from '../local/python/select-python.ts';
-import { readTaskNames } from '../local/task-modules.ts';
+import { readTaskInfos } from '../local/task-modules.ts';
 import type { Terminal } from '../show/terminal.ts';
 import { inspectApp } from './inspect-app.ts';
 import { checkApp } from './check-app.ts';
@@ -43,12 +44,15 @@ export async function runCheckCommand(command: CheckCommand, terminal: Terminal)
 async function checkWithTasks(manifests: readonly Manifest[], command: CheckCommand): Promise<CheckResult> {
   const { modules, python } = splitTaskSources(command);
   if (modules.length === 0 && python === undefined) return checkManifests(manifests);
-  const known = modules.length === 0 ? new Set<string>() : await readTaskNames(modules);
+  const exported = modules.length === 0 ? [] : await readTaskInfos(modules);
+  const known = new Set(exported.map(({ name }) => name));
   const tasks = { known, severity: 'warning', missing: missingFromModules } as const;
-  if (python === undefined) return checkManifests(manifests, tasks);
-  const checked = checkManifests(manifests, { ...tasks, hasOthers: true });
-  const appFindings = await checkApp(checked, { others: known, inspect: (calls) => inspectApp(python, calls) });
-  return { ...checked, findings: [...checked.findings, ...appFindings] };
+  const checked = checkManifests(manifests, python === undefined ? tasks : { ...tasks, hasOthers: true });
+  const appFindings =
+    python === undefined
+      ? []
+      : await checkApp(checked, { others: known, inspect: (calls) => inspectApp(python, calls) });
+  return { ...checked, findings: [...checked.findings, ...checkModuleCalls(checked, exported), ...appFindings] };
 }
 
 function drawAll({ templates, workflows, schedules }: CheckResult, command: CheckCommand): readonly string[] {

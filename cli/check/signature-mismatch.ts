@@ -24,6 +24,11 @@ const prependedDescriptions: Readonly<Record<PrependedArgument, readonly [shown:
 
 const maxArgumentsShown = 6;
 
+/** Says what is passed before the `args` of a step. */
+export function explainPrepended(front: PrependedArgument): string {
+  return prependedDescriptions[front][1];
+}
+
 /** Says how the task would be called, why that fails, and what to change. */
 export function signatureMismatchFinding(
   written: ManifestStep,
@@ -58,7 +63,7 @@ function formatCall({ front, args, keywords, isOpen }: CallShape, { inFront }: S
 }
 
 function adviceFor({ step }: ManifestStep, { front }: CallShape, { fitsWith }: SignatureMismatch): string {
-  const [, explained] = prependedDescriptions[front];
+  const explained = explainPrepended(front);
   const isOfMap = step.input.from === 'Item';
   if (step.immutable && fitsWith.includes(1) && (step.input.from !== 'Nothing' || step.role === 'Finally'))
     return 'immutable: true omits the first argument, which the task needs, so remove it';

@@ -5,7 +5,7 @@ import { basename, relative, resolve } from 'node:path';
 import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
 import { formatTaskNames } from '../check/check-tasks.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
-import { readTaskNames, taskModulesIn } from '../local/task-modules.ts';
+import { readTaskInfos, taskModulesIn } from '../local/task-modules.ts';
 import { formatObjectYaml, resourcesSection, verifySection } from '../manifest/commented-yaml.ts';
 import type { InitCommand } from '../parse-command.ts';
 import type { Terminal } from '../show/terminal.ts';
@@ -89,7 +89,7 @@ function dockerFileNames({ path }: Project): readonly [string, string] {
 
 async function readTasks(modules: readonly string[]): Promise<ReadonlySet<string>> {
   try {
-    const tasks = await readTaskNames(modules);
+    const tasks = new Set((await readTaskInfos(modules)).map(({ name }) => name));
     if (tasks.size === 0) throw new Unusable(`no function is exported by ${modules.join(', ')}`);
     return tasks;
   } catch (error) {

@@ -1,5 +1,5 @@
 // Loads the user's TypeScript and JavaScript task modules (`--tasks`), to run them in `arpeggio run` or to list their
-// names for `arpeggio check`.
+// tasks for `arpeggio check`.
 import { existsSync } from 'node:fs';
 import { url as debuggerUrl } from 'node:inspector';
 import { delimiter, resolve } from 'node:path';
@@ -11,6 +11,7 @@ import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 import { describeError, type BackgroundError } from '#worker/tasks/errors/background-error.ts';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';
 import { traceImports, type TaskImport } from '#worker/tasks/prepare/trace-imports.ts';
+import type { TaskInfo } from '#worker/tasks/task-options.ts';
 import { captureOutput, type OutputStream } from './captured-output.ts';
 import { Unusable } from '../exit-code.ts';
 
@@ -62,13 +63,13 @@ export async function openTaskModules(paths: readonly string[], log: WorkerLog):
 }
 
 /**
- * Returns the names of all tasks that the modules export. Throws `Unusable`. A module whose database is out of reach may
+ * Returns all tasks that the modules export. Throws `Unusable`. A module whose database is out of reach may
  * print errors without end, so this shows only their first lines.
  */
-export async function readTaskNames(paths: readonly string[]): Promise<ReadonlySet<string>> {
+export async function readTaskInfos(paths: readonly string[]): Promise<readonly TaskInfo[]> {
   const release = captureOutput(stderrWriter(MAX_LINES_OF_MODULES));
   try {
-    return new Set(await namesInNewProcess(toTasksPath(paths)));
+    return await tasksInNewProcess(toTasksPath(paths));
   } catch (error) {
     throw unusable(error);
   } finally {
@@ -82,17 +83,18 @@ export async function readTaskImports(paths: readonly string[]): Promise<readonl
 }
 
 /** A process, because a module that is meant for `ownProcess` may not load in a thread. Its connections end with it. */
-async function namesInNewProcess(tasksPath: string): Promise<readonly string[]> {
+async function tasksInNewProcess(tasksPath: string): Promise<readonly TaskInfo[]> {
   const runner = await openIsolatedRunner({
     url: threadUrl,
     tasksPath,
     ownProcess: true,
+    reportsParameters: true,
     onBackgroundError: (error) => {
       if (error.isInShutdown === true) console.error(`a shutdown hook failed: ${describeError(error)}`);
     },
   });
   await runner.close();
-  return runner.tasks.map(({ name }) => name);
+  return runner.tasks;
 }
 
 /** Sends what a module prints while it loads to stderr, because stdout is reserved for the result. */

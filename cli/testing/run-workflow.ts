@@ -8,7 +8,8 @@ import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { openLocalEngine } from '../local/local-engine.ts';
 import { openLocalWorker } from '../local/local-worker.ts';
 import { routedQueueOf } from '../check/routed-queue.ts';
-import { registryOf } from '#worker/tasks/registry.ts';
+import { registryOf, type Registry } from '#worker/tasks/registry.ts';
+import { parametersOf } from '#worker/tasks/values/parameters.ts';
 import { EngineRun } from './engine-run.ts';
 import { RecordingRunner } from './recording-runner.ts';
 import { testSweepIntervalMs, silentLog, defaultTestConcurrency, defaultStartTime } from './test-defaults.ts';
@@ -33,7 +34,7 @@ export async function runWorkflow(workflow: GivenWorkflow, options: TestOptions)
 
 /** Starts a workflow like `runWorkflow`, but the clock stands still until `clock.advance` or `finish` is called. */
 export async function startWorkflow(workflow: GivenWorkflow, options: TestOptions): Promise<TestedRun> {
-  const registry = registryOf([{ name: 'tasks', exports: tasksOf(options) }]);
+  const registry = withStubs(registryOf([{ name: 'tasks', exports: tasksOf(options) }]));
   const { name, startAt = defaultStartTime, concurrency = defaultTestConcurrency } = options;
   const infos = new Map([...registry].map(([task, { info }]) => [task, { ...info, inline: true }]));
   const clock = new VirtualClock(startMsOf(startAt));
@@ -92,4 +93,14 @@ function startMsOf(startAt: Date | string): number {
   if (Number.isNaN(ms))
     throw new RangeError(`startAt is ${String(startAt)}; give a Date, or text such as ${defaultStartTime}`);
   return ms;
+}
+
+/** A function that names no parameter, such as `() => 1` or a test runner's mock, can replace any task. */
+function withStubs(registry: Registry): Registry {
+  return new Map(
+    [...registry].map(([name, task]) => {
+      const isStub = parametersOf(task.call, task.options).every(({ isRest }) => isRest);
+      return [name, { ...task, isStub }];
+    }),
+  );
 }

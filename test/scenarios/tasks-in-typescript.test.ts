@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { runWorkflow } from '#cli/testing/testing-api.ts';
 
 /** What authors of tasks in TypeScript rely on, with a workflow around them. */
@@ -36,6 +36,15 @@ test('keyword arguments go to the same-named parameters of a TypeScript task, an
   expect(run.failures).toMatchObject([
     { type: 'TypeError', message: expect.stringContaining('no parameter is called z') as string },
   ]);
+});
+
+test('in a test, a stub without named parameters takes any keyword argument, and other functions do not', async () => {
+  const step = { args: ['/data'], kwargs: { dryRun: true }, onFailure: 'Continue' } as const;
+  const tasks = { stub: () => 'stubbed', mock: vi.fn(() => 'mocked'), wipe: (folder: string) => folder };
+  const run = await runWorkflow({ group: Object.keys(tasks).map((task) => ({ task, ...step })) }, { tasks });
+  expect(run.result).toEqual(['stubbed', 'mocked', null]);
+  expect(tasks.mock).toHaveBeenCalledWith('/data', { dryRun: true });
+  expect(run.failures).toMatchObject([{ type: 'TypeError' }]);
 });
 
 class Timeout extends Error {}

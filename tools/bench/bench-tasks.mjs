@@ -5,10 +5,10 @@ import { task } from 'arpeggio';
 /** Milliseconds by a clock that all processes of the machine share. */
 const now = () => Number(process.hrtime.bigint()) / 1e6;
 
-export const noop = task({ inline: true }, () => null);
+export const noop = task({ inline: true, parameters: ['tenant'] }, () => null);
 
 /** Runs in a thread, as every task does that does not ask for `inline`. */
-export const noop_in_thread = () => null;
+export const noop_in_thread = task({ parameters: ['tenant'] }, () => null);
 
 export const fail = task({ inline: true }, () => {
   throw new Error('as it should');

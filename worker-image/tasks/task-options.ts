@@ -65,6 +65,25 @@ export interface TaskOptions {
   readonly trackStarted?: boolean | undefined;
 }
 
+/** One parameter of a task's function. */
+export interface Parameter {
+  /** Undefined for a destructured parameter and for a rest parameter. */
+  readonly name: string | undefined;
+  readonly isOptional: boolean;
+  readonly isRest: boolean;
+  /**
+   * Whether the parameter may take an object of options. `Surely`: it is destructured as an object, defaults to an
+   * object, or is a rest parameter such as `...args`. `Perhaps`: it is a plain name, whose type is not known. `Never`:
+   * anything else.
+   */
+  readonly takesOptions: 'Surely' | 'Perhaps' | 'Never';
+  /**
+   * `Surely`: all keys that the parameter destructures. `Perhaps`: the properties that the function reads from it.
+   * Undefined if it takes any key.
+   */
+  readonly keys?: readonly string[] | undefined;
+}
+
 /** What the worker needs to know about a task to handle its messages. */
 export interface TaskInfo {
   readonly name: string;
@@ -72,6 +91,8 @@ export interface TaskInfo {
   readonly ownProcess?: boolean | undefined;
   /** The number of positional parameters of the function, without the context. */
   readonly arity: number;
+  /** The parameters, without the context. Only a thread with `reportsParameters` sets them. */
+  readonly parameters?: readonly Parameter[];
   readonly trackStarted: boolean | undefined;
   readonly timeLimit?: number | undefined;
   readonly softTimeLimit?: number | undefined;

@@ -9,7 +9,7 @@ import { toRaisedError } from './errors/to-celery-exception.ts';
 import { guardExit } from './guard-exit.ts';
 import { loadTasks } from './load-tasks.ts';
 import { unpackCall, type PackedCall } from './threads/packed-call.ts';
-import type { Registry } from './registry.ts';
+import { withParameters, type Registry } from './registry.ts';
 import { runCall } from './calls/run-call.ts';
 import { shutDownModules, shutdownErrorOf } from './shut-down-modules.ts';
 import { openThreadHost, type ThreadHost } from './threads/thread-host.ts';
@@ -19,7 +19,7 @@ import { routeUncaughtErrors } from './uncaught.ts';
 import { openThreadLink } from './threads/worker-link.ts';
 
 const worker = parentPort === null ? (await import('./process-link.ts')).openProcessLink() : openThreadLink(parentPort);
-const { tasksPath, reportsMemory, send, gate, results } = worker;
+const { tasksPath, reportsMemory, reportsParameters, send, gate, results } = worker;
 const withinTrace = traceContextFor(tasksPath);
 
 let current: { readonly n: number; readonly link: ThreadHost } | undefined;
@@ -126,7 +126,8 @@ try {
   const registry = await loadTasks(tasksPath, reportError);
   phase = 'Serving';
   worker.listen((message) => handleMessage(registry, message));
-  send({ kind: 'Ready', tasks: [...registry.values()].map(({ info }) => info) });
+  const tasks = [...registry.values()].map((task) => (reportsParameters === true ? withParameters(task) : task.info));
+  send({ kind: 'Ready', tasks, timeZone: process.env['TZ'] });
 } catch (error) {
   send({ kind: 'Unusable', message: errorText(error) });
 }

@@ -11,7 +11,7 @@ export function add(value: number): number {
 }
 
 /** Keeps its worker busy until that is killed. */
-export function hold(): Promise<never> {
+export function hold(..._args: unknown[]): Promise<never> {
   return new Promise(() => undefined);
 }
 

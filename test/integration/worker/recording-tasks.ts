@@ -12,20 +12,20 @@ interface Named {
 }
 
 /** Notes a call. Named arguments come last, as one object. */
-async function note(all: readonly unknown[], what: object): Promise<Named> {
-  const named = all.at(-1) as Named;
+async function note(args: readonly unknown[], what: object): Promise<Named> {
+  const named = args.at(-1) as Named;
   const [run, at] = named.at.split('/');
-  await notes.rpush(`test:calls:${run}`, JSON.stringify({ at, args: all.slice(0, -1), ...what }));
+  await notes.rpush(`test:calls:${run}`, JSON.stringify({ at, args: args.slice(0, -1), ...what }));
   return named;
 }
 
-export const succeed = task({ inline: true }, async (...all: unknown[]) => {
-  const { at, gives } = await note(all, { id: current().request.id });
+export const succeed = task({ inline: true }, async (...args: unknown[]) => {
+  const { at, gives } = await note(args, { id: current().request.id });
   return gives === undefined ? at.split('/')[1] : gives.value;
 });
 
-export const fail = task({ inline: true }, async (...all: unknown[]) => {
-  const { at } = await note(all, { id: current().request.id });
+export const fail = task({ inline: true }, async (...args: unknown[]) => {
+  const { at } = await note(args, { id: current().request.id });
   throw new RangeError(at.split('/')[1]);
 });
 
@@ -35,7 +35,7 @@ interface Failed {
 
 export const told = task(
   { inline: true },
-  async (request: Failed, _exception: unknown, _traceback: unknown, ...all: unknown[]) => {
-    await note(all, { failed: request.kwargs?.at?.split('/')[1] ?? null });
+  async (request: Failed, _exception: unknown, _traceback: unknown, ...args: unknown[]) => {
+    await note(args, { failed: request.kwargs?.at?.split('/')[1] ?? null });
   },
 );

@@ -110,3 +110,46 @@ test("the test helper `runShutdownHooks` runs each shutdown hook once, and does 
   await runShutdownHooks();
   expect([hook.mock.calls.length, handler.mock.calls.length]).toEqual([1, 0]);
 });
+
+test('`arpeggio check` reports the keyword arguments that would fail a TypeScript task, and `args` that it would ignore', async () => {
+  const source = `export const wipe = (folder) => note(folder);
+    export const purge = task({ bind: true }, (context, folder, { dryRun }) => dryRun);`;
+  const kwargs = { dryRun: true };
+  const chain = [
+    { task: 'wipe', args: ['/data'], kwargs },
+    { task: 'purge', kwargs },
+    { task: 'wipe', args: ['/tmp'] },
+    { task: 'wipe' },
+  ];
+  const checked = await run(source, { chain }, ['check', '--output', 'json']);
+  const problem = 'TypeError: no parameter is called dryRun; the parameters are folder';
+  expect(JSON.parse(checked.out)).toMatchObject([
+    { severity: 'error', path: 'spec.chain[0].kwargs', message: expect.stringContaining(problem) as string },
+    { severity: 'warning', path: 'spec.chain[2].args' },
+  ]);
+  const ended = await run(source, { chain });
+  expect(ended).toMatchObject({ code: 1, notes: '', err: expect.stringContaining(problem) as string });
+});
+
+test.each([
+  { how: 'in code', line: "process.env.TZ = 'Asia/Tokyo';" },
+  {
+    how: 'through a .env file',
+    line: `const file = import.meta.dirname + '/.env';
+      appendFileSync(file, 'TZ=Asia/Tokyo\\n');
+      process.loadEnvFile(file);`,
+  },
+])(
+  'the time zone that a task module sets $how applies in its thread, and in a thread that replaces it',
+  async ({ line }) => {
+    const source = `delete process.env.TZ;
+    ${line}
+    const paidAt = new Date('2027-01-31T20:00:00Z');
+    const format = new Intl.DateTimeFormat('sv');
+    export const day = () => [paidAt.getHours(), format.format(paidAt)];
+    export const exit = () => process.exit(1);`;
+    const steps = [{ task: 'day' }, { task: 'exit', onFailure: 'Continue' }, { task: 'day' }];
+    const { out } = await run(source, { group: steps });
+    expect(JSON.parse(out)).toEqual([[5, '2027-02-01'], null, [5, '2027-02-01']]);
+  },
+);

@@ -1,4 +1,6 @@
 /* oxlint-disable typescript/unbound-method, typescript/no-unsafe-return -- functions as users write them */
+import { transformSync } from 'esbuild';
+import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { parametersOf } from '#worker/tasks/values/parameters.ts';
 import { bindArguments } from '#worker/tasks/values/bind-arguments.ts';
@@ -6,9 +8,11 @@ import type { TaskFunction } from '#worker/tasks/task.ts';
 
 /** What a task gets that is called with these arguments and named ones. */
 function got(call: TaskFunction, args: readonly unknown[], named: Readonly<Record<string, unknown>>): unknown[] {
-  const parameters = parametersOf(call, {});
-  return parameters === undefined ? [...args, named] : [...bindArguments(args, named, parameters)];
+  return [...bindArguments(args, named, parametersOf(call, {}))];
 }
+
+/** Evaluates the source of a function, so that the test runner's compiler does not change it. */
+const written = (source: string): TaskFunction => eval(`(${source})`) as TaskFunction;
 
 const add = (x: number, y: number): number => x + y;
 
@@ -94,20 +98,13 @@ describe('Celery keyword arguments that match no parameter of a JavaScript task 
       call: (options: object, log = console) => [options, log],
       expected: [named],
     },
-    { why: 'after all arguments if every parameter has a value', call: add, args: [1, 2], expected: [1, 2, named] },
-    { why: 'without effect on a function that takes nothing', call: () => 1, args: [1], expected: [1, named] },
     { why: 'to a rest parameter', call: (...args: unknown[]) => args, args: [1, 2], expected: [1, 2, named] },
-    {
-      why: 'after all arguments if the parameters cannot be read',
-      call: add.bind(undefined),
-      args: [1],
-      expected: [1, named],
-    },
-    {
-      why: 'after all arguments if a compiler has wrapped the function',
-      call: eval('(function (_x) { return add.apply(this, arguments); })') as TaskFunction,
-      expected: [named],
-    },
+    { why: 'to a pattern with a rest element', call: written('({ lr, ...others }) => others'), expected: [named] },
+    { why: 'to a pattern with a computed key', call: written('({ [key]: value }) => value'), expected: [named] },
+    { why: 'to a minified pattern', call: written('({"epochs":e=1,lr:{a:t}={}})=>e'), expected: [named] },
+    { why: 'to a parameter from which the function reads one', call: written('e=>e?.epochs'), expected: [named] },
+    { why: 'to a parameter that the body destructures', call: written('e=>{let{lr:t}=e}'), expected: [named] },
+    { why: 'to a parameter that a schema validates', call: written('(raw) => Job.parse(raw)'), expected: [named] },
   ])('$why', ({ call, args = [], named: given = named, expected }) => {
     expect(got(call, args, given)).toEqual(expected);
   });
@@ -119,6 +116,28 @@ describe("Celery keyword arguments that cannot be bound to a JavaScript task's p
     { call: add, named: { a: 1, b: 2 }, why: 'no parameter is called a or b; the parameters are x, y' },
     { call: add, args: [1], named: { x: 3 }, why: 'the argument x is given twice: by position and by name' },
     { call: (x: number, times = 2) => x * times, args: [1], named: { by: 3 }, why: 'no parameter is called by' },
+    { call: add, args: [1, 2], named: { dryRun: true }, why: 'no parameter is called dryRun; the parameters are x, y' },
+    { call: () => 1, named: { dryRun: true }, why: 'no parameter is called dryRun; the task has no named parameters' },
+    ...[
+      '(folder, { force = false } = {}) => force',
+      '(folder, force) => remove(folder, force)',
+      '(folder, limit = null) => limit.toFixed()',
+      '(folder, ...others) => others.length',
+      '(...args) => wipe(...args)',
+      '(...args     ) => wipe(...args)',
+      'function (...args) { return wipe.apply(this, args); }',
+      'function (_x) { return wipe.apply(this, arguments); }',
+      '((folder, dryRun) => folder).bind(undefined)',
+      '(e,t=!1)=>e',
+    ].map((source) => ({ call: written(source), args: ['/data'], named: { dryRun: true }, why: 'is called dryRun;' })),
+    {
+      call: written('(folder, { force, depth }) => force'),
+      named: { folder: '/data', force: true, dryRun: true },
+      why: 'no parameter is called dryRun; the parameters are folder, force, depth',
+    },
+    { call: written('(name) => `Hi ${name}`'), named: { nmae: 'x' }, why: 'no parameter is called nmae' },
+    { call: written('(url, options) => url'), args: ['a', {}], named: { method: 'PUT' }, why: 'is called method' },
+    { call: written('(id, options = {}) => id'), args: [1], named: { id: 2 }, why: 'the argument id is given twice' },
   ])('when $call is called with $args and $named', ({ call, args = [], named, why }) => {
     expect(() => got(call, args, named)).toThrow(TypeError);
     expect(() => got(call, args, named)).toThrow(why);
@@ -127,11 +146,25 @@ describe("Celery keyword arguments that cannot be bound to a JavaScript task's p
 
 test("`task({ parameters })` supplies the parameter names when they cannot be read from the function's source", () => {
   const wrapped = (...args: number[]) => args;
-  const parameters = parametersOf(wrapped, { parameters: ['x', 'y'], bind: true })!;
+  const parameters = parametersOf(wrapped, { parameters: ['x', 'y'], bind: true });
   expect(bindArguments(['context'], { y: 2, x: 1 }, parameters)).toEqual(['context', 1, 2]);
   expect(() => bindArguments(['context'], { z: 2 }, parameters)).toThrow(
     'no parameter is called z; the parameters are x, y',
   );
-  const open = parametersOf(wrapped, { parameters: ['x', '...options'] })!;
+  const open = parametersOf(wrapped, { parameters: ['x', '...options'] });
   expect(bindArguments([], { x: 1, lr: 2 }, open)).toEqual([1, { lr: 2 }]);
+});
+
+describe.each([
+  { compiler: 'tsc', compile: (source: string) => ts.transpile(source, { target: ts.ScriptTarget.ES2016 }) },
+  { compiler: 'esbuild', compile: (source: string) => transformSync(source, { target: 'es2016' }).code },
+])('an async task that $compiler has compiled for ES2016 keeps its keyword arguments', ({ compile }) => {
+  test.each([
+    'async function download(url, { method = "GET" } = {}) { await url; }',
+    'const download = async (url, { method = "GET" } = {}) => { await url; };',
+  ])('%s', (source) => {
+    const download = written(`() => { ${compile(source)}; return download; }`)() as TaskFunction;
+    expect(got(download, [], { url: 'a', method: 'PUT' })).toEqual(['a', { method: 'PUT' }]);
+    expect(() => got(download, ['a'], { verb: 'PUT' })).toThrow('no parameter is called verb');
+  });
 });

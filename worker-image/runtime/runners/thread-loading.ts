@@ -1,7 +1,6 @@
 // Waits for a new task thread or process to load the user's task modules, and turns a failure into `TasksUnusable`.
 // There is no time limit, because a module may load a large model.
-import type { TaskInfo } from '../../tasks/task-options.ts';
-import type { FromTaskThread } from '../../tasks/threads/thread-message.ts';
+import type { FromTaskThread, LoadedModules } from '../../tasks/threads/thread-message.ts';
 import { ProcessEnded } from './process-ended.ts';
 import type { TaskChannel } from './task-channel.ts';
 
@@ -10,12 +9,12 @@ export class TasksUnusable extends Error {
   override readonly name = 'TasksUnusable';
 }
 
-/** Returns the tasks that the thread has loaded. Throws `TasksUnusable`. */
-export async function waitUntilLoaded(worker: TaskChannel): Promise<readonly TaskInfo[]> {
-  const { promise, resolve, reject } = Promise.withResolvers<readonly TaskInfo[]>();
+/** Returns what the thread has loaded. Throws `TasksUnusable`. */
+export async function waitUntilLoaded(worker: TaskChannel): Promise<LoadedModules> {
+  const { promise, resolve, reject } = Promise.withResolvers<LoadedModules>();
   const onMessage = (message: FromTaskThread): void => {
     if (message.kind === 'Left' || message.kind === 'Printed') return;
-    if (message.kind === 'Ready') resolve(message.tasks);
+    if (message.kind === 'Ready') resolve(message);
     else
       reject(
         new TasksUnusable(

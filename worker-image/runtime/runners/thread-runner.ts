@@ -97,7 +97,7 @@ export class ThreadRunner implements CallRunner {
   static async open(options: ThreadOptions): Promise<ThreadRunner> {
     const terminator = new ThreadTerminator({ log: options.log, onTooManyStuck: options.onTooManyStuck });
     const runner = new ThreadRunner(options, terminator);
-    runner.tasks = (await runner.#addThread()).tasks;
+    runner.tasks = (await runner.#addFirstThread()).modules.tasks;
     return runner;
   }
 
@@ -251,6 +251,20 @@ export class ThreadRunner implements CallRunner {
   #retryWhileIdle(): void {
     const isNeeded = this.isDown && this.#options.onCannotLoad !== undefined && !this.#isClosed;
     if (isNeeded && this.#starting === 0) void this.#startThread();
+  }
+
+  /**
+   * A thread has only a copy of the environment, and its time zone is that of the process when the thread starts. So if
+   * the modules set `TZ`, the process takes it over, and the thread is replaced.
+   */
+  async #addFirstThread(): Promise<ThreadSlot> {
+    const slot = await this.#addThread();
+    const { timeZone } = slot.modules;
+    if (timeZone === undefined || timeZone === process.env['TZ']) return slot;
+    process.env['TZ'] = timeZone;
+    if (this.#options.ownProcess === true) return slot;
+    await slot.shutDown('the thread is being replaced');
+    return this.#addThread();
   }
 
   async #addThread(): Promise<ThreadSlot> {

@@ -7,8 +7,7 @@ import { SHUTDOWN_TIMEOUT_MS } from '../../tasks/shut-down-modules.ts';
 import { BatchGate } from '../../tasks/threads/batch-gate.ts';
 import { packCall } from '../../tasks/threads/packed-call.ts';
 import { SharedResults } from '../../tasks/threads/shared-results.ts';
-import type { TaskInfo } from '../../tasks/task-options.ts';
-import type { FromTaskThread, ToTaskThread } from '../../tasks/threads/thread-message.ts';
+import type { FromTaskThread, LoadedModules, ToTaskThread } from '../../tasks/threads/thread-message.ts';
 import type { CallSupport } from './call-runner.ts';
 import type { ThreadTerminator } from './thread-terminator.ts';
 import { ProcessEnded } from './process-ended.ts';
@@ -37,6 +36,8 @@ export interface ThreadOptions {
   readonly ownProcess?: boolean;
   /** Whether what a process prints outside JavaScript becomes lines of its task's log. Default: it is printed here. */
   readonly logsOutput?: boolean;
+  /** Whether `tasks` have their `parameters`. Default: false. */
+  readonly reportsParameters?: boolean;
   /** Receives uncaught errors that make no call fail. */
   readonly onBackgroundError: (error: BackgroundError) => void;
   /** Called when threads are replaced because of such an error. */
@@ -91,7 +92,7 @@ interface SharedMemory {
 
 /** One thread or process that has loaded the tasks and runs one call at a time. When it dies, only that call is lost. */
 export class ThreadSlot {
-  readonly tasks: readonly TaskInfo[];
+  readonly modules: LoadedModules;
   readonly exited: Promise<unknown>;
   /** Set by an uncaught error, once the thread is to run no further batch. */
   isFaulty = false;
@@ -117,14 +118,14 @@ export class ThreadSlot {
   private constructor(
     worker: TaskChannel,
     { gate, results }: SharedMemory,
-    tasks: readonly TaskInfo[],
+    modules: LoadedModules,
     terminator: ThreadTerminator,
   ) {
     this.#worker = worker;
     this.#terminator = terminator;
     this.#gate = gate;
     this.#results = results;
-    this.tasks = tasks;
+    this.modules = modules;
     this.exited = new Promise((resolve) => void worker.once('exit', resolve));
     worker.on('message', (message: FromTaskThread) => this.#onMessage(message));
     worker.on('error', (error) => {
@@ -143,8 +144,17 @@ export class ThreadSlot {
 
   /** Throws `TasksUnusable` when the modules cannot be loaded. */
   static async open(options: ThreadOptions, terminator: ThreadTerminator): Promise<ThreadSlot> {
-    const { url, tasksPath, onBackgroundError, limits, ownProcess = false, logsOutput = false } = options;
-    const [gate, settings] = [new BatchGate(), { tasksPath, reportsMemory: Number.isFinite(limits?.kibibytes) }];
+    const {
+      url,
+      tasksPath,
+      onBackgroundError,
+      limits,
+      reportsParameters,
+      ownProcess = false,
+      logsOutput = false,
+    } = options;
+    const gate = new BatchGate();
+    const settings = { tasksPath, reportsMemory: Number.isFinite(limits?.kibibytes), reportsParameters };
     const results = new SharedResults();
     const worker: TaskChannel = ownProcess
       ? new TaskProcess({ url, settings, gate, logsOutput })

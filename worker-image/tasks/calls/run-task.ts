@@ -86,7 +86,7 @@ function maxRetriesOf(options: Pick<TaskOptions, 'maxRetries'>): number | null {
 }
 
 function argumentsOf(
-  { call, options }: RegisteredTask,
+  { call, options, isStub }: RegisteredTask,
   { argsText, kwargsText, given }: PreparedCall,
   context: () => TaskContext,
 ): readonly unknown[] {
@@ -95,8 +95,7 @@ function argumentsOf(
   if (kwargsText === '{}') return args;
   const named = given?.named ?? (decodeValue(kwargsText) as Readonly<Record<string, unknown>>);
   if (Object.keys(named).length === 0) return args;
-  const parameters = parametersOf(call, options);
-  return parameters === undefined ? [...args, named] : bindArguments(args, named, parameters);
+  return isStub === true ? [...args, named] : bindArguments(args, named, parametersOf(call, options));
 }
 
 function retryOutcomeOf(

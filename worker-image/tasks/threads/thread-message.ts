@@ -13,6 +13,8 @@ export interface TaskSettings {
   readonly tasksPath: string;
   /** Whether the thread reports how much memory it uses. */
   readonly reportsMemory: boolean;
+  /** Whether the thread reports the parameters of its tasks, for `arpeggio check`. Default: false. */
+  readonly reportsParameters?: boolean | undefined;
 }
 
 /**
@@ -46,8 +48,15 @@ export type ToTaskThread =
   | { readonly kind: 'Abort'; readonly n: number; readonly reason: StopReason }
   | { readonly kind: 'Stored'; readonly n: number; readonly state: number };
 
+/** What a thread reports when it has loaded the task modules. */
+export interface LoadedModules {
+  readonly tasks: readonly TaskInfo[];
+  /** The thread's variable `TZ`, which the modules may have set. */
+  readonly timeZone: string | undefined;
+}
+
 export type FromTaskThread =
-  | { readonly kind: 'Ready'; readonly tasks: readonly TaskInfo[] }
+  | ({ readonly kind: 'Ready' } & LoadedModules)
   | { readonly kind: 'Unusable'; readonly message: string }
   | { readonly kind: 'Here' }
   /** The thread has claimed the first call of a batch. */

@@ -18,11 +18,12 @@ export interface WorkerLink extends TaskSettings {
 }
 
 export function openThreadLink(port: MessagePort): WorkerLink {
-  const { tasksPath, reportsMemory, gate, results, prints } = workerData as TaskThreadData;
+  const { tasksPath, reportsMemory, reportsParameters, gate, results, prints } = workerData as TaskThreadData;
   const backlog = new PrintBacklog(prints);
   return {
     tasksPath,
     reportsMemory,
+    reportsParameters,
     gate: new BatchGate(gate),
     results: new SharedResults(results),
     send(message) {

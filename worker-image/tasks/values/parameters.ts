@@ -1,26 +1,10 @@
 // Finds the parameter names of a task's function by scanning its source text, so that Celery's keyword arguments can be
 // passed to the parameters of the same names.
 import type { TaskFunction } from '../task.ts';
-import type { TaskOptions } from '../task-options.ts';
+import type { Parameter, TaskOptions } from '../task-options.ts';
 
-/** One parameter of a task's function. */
-export interface Parameter {
-  /** Undefined for a destructured parameter and for a rest parameter. */
-  readonly name: string | undefined;
-  readonly isOptional: boolean;
-  readonly isRest: boolean;
-  /**
-   * Whether the parameter may take an object of options. `Surely`: it is destructured as an object, defaults to an
-   * object, or is a rest parameter. `Perhaps`: it is a plain name, which says nothing. `Never`: anything else.
-   */
-  readonly takesOptions: 'Surely' | 'Perhaps' | 'Never';
-}
-
-/**
- * The parameters of a task's function, including its context. Undefined if the source text of the function does not
- * show them.
- */
-export function parametersOf(call: TaskFunction, { parameters, bind }: TaskOptions): readonly Parameter[] | undefined {
+/** The parameters of a task's function, including its context. A bound function shows none. */
+export function parametersOf(call: TaskFunction, { parameters, bind }: TaskOptions): readonly Parameter[] {
   if (parameters === undefined) return cachedParametersOf(call);
   return [...(bind === true ? [unnamed] : []), ...parameters.map(declaredParameter)];
 }
@@ -32,24 +16,23 @@ function declaredParameter(name: string): Parameter {
   return name.startsWith('...') ? { ...unnamed, takesOptions: 'Surely' } : { ...unnamed, name };
 }
 
-const cache = new WeakMap<TaskFunction, readonly Parameter[] | undefined>();
+const cache = new WeakMap<TaskFunction, readonly Parameter[]>();
 
-function cachedParametersOf(call: TaskFunction): readonly Parameter[] | undefined {
-  if (!cache.has(call)) cache.set(call, parametersIn(Function.prototype.toString.call(call)));
-  return cache.get(call);
+function cachedParametersOf(call: TaskFunction): readonly Parameter[] {
+  const parameters = cache.get(call) ?? parametersIn(Function.prototype.toString.call(call));
+  cache.set(call, parameters);
+  return parameters;
 }
 
-function parametersIn(functionText: string): readonly Parameter[] | undefined {
-  if (opaqueFunctionPattern.test(functionText)) return undefined;
-  const parts = splitTopLevel(parameterListOf(functionText), ',');
-  return parts.filter((part) => part !== '').map(parseParameter);
-}
+/** For targets before ES2017, tsc and esbuild move the parameters of an async function to a generator inside it. */
+const asyncWrapper =
+  /^[^{}=]*(?:\{\s*return|=>)\s*(?:\w+\.)?__(?:awaiter|async)\([\w ]+, (?:arguments|\[[^\]]*\]), (?:void 0, )?(?=function\*)/;
 
-/**
- * Matches functions whose text does not show their parameters. A bound function has no source text. A wrapper that uses
- * `arguments` takes more than its parameters show.
- */
-const opaqueFunctionPattern = /\{\s*\[native code\]\s*\}$|[([,=.]\s*arguments\s*[)\],;[.]/;
+function parametersIn(functionText: string): readonly Parameter[] {
+  const text = functionText.replace(asyncWrapper, '');
+  const parts = splitTopLevel(parameterListOf(text), ',');
+  return parts.filter((part) => part !== '').map((part) => parseParameter(part, text));
+}
 
 /** A comment, a string, an arrow, or any other character. */
 const tokens = /\/\*[^]*?\*\/|\/\/.*|"(?:\\[^]|[^"\\])*"|'(?:\\[^]|[^'\\])*'|`(?:\\[^]|[^`\\])*`|=>|[^]/g;
@@ -104,16 +87,46 @@ function splitTopLevel(text: string, separator: string): readonly string[] {
 /** A default value that is not an object: text, a number, a list, true or false. */
 const plainDefault = /^(?:["'`\d[-]|true\b|false\b)/;
 
-function parseParameter(text: string): Parameter {
+/** The usual names of an object of options. Types are gone at run time, so a name is often the only sign of one. */
+const optionsName = /(?:opt(?:ion)?s|param(?:eter)?s|args|config|cfg|settings|props|payload|input|data)$/i;
+
+function parseParameter(text: string, functionText: string): Parameter {
   const [left = '', defaultValue] = splitTopLevel(text, '=');
-  const isRest = left.startsWith('...');
-  const isOptional = isRest || defaultValue !== undefined;
-  if (isRest || left.startsWith('{')) return { name: undefined, isOptional, isRest, takesOptions: 'Surely' };
-  if (left.startsWith('[')) return { name: undefined, isOptional, isRest, takesOptions: 'Never' };
-  return { name: left, isOptional, isRest, takesOptions: takesOptionsByDefaultValue(defaultValue) };
+  if (left.startsWith('...')) return restParameter(left.slice('...'.length).trim(), functionText);
+  const positional = { ...unnamed, isOptional: defaultValue !== undefined };
+  if (left.startsWith('{')) return { ...positional, takesOptions: 'Surely', keys: destructuredKeysOf(left) };
+  if (left.startsWith('[')) return positional;
+  const named = { ...positional, name: left };
+  if (defaultValue?.startsWith('{') === true) return { ...named, takesOptions: 'Surely' };
+  if (plainDefault.test(defaultValue ?? '')) return named;
+  return { ...named, takesOptions: 'Perhaps', keys: propertiesReadFrom(left, functionText) };
 }
 
-function takesOptionsByDefaultValue(defaultValue = ''): Parameter['takesOptions'] {
-  if (defaultValue.startsWith('{')) return 'Surely';
-  return plainDefault.test(defaultValue) ? 'Never' : 'Perhaps';
+/** A wrapper passes its rest parameter on to a function whose parameters are unknown, so it takes no options. */
+function restParameter(name: string, functionText: string): Parameter {
+  const spreads = functionText.match(new RegExp(String.raw`\.\.\.\(?${escaped(name)}[\s,]*\)`, 'g')) ?? [];
+  // The first match is the parameter itself.
+  const isPassedOn = spreads.length > 1 || /\bapply\(/.test(functionText);
+  return { ...unnamed, isRest: true, takesOptions: optionsName.test(name) && !isPassedOn ? 'Surely' : 'Never' };
+}
+
+/** Undefined if the pattern has a rest element, or a key that is computed or escaped. */
+function destructuredKeysOf(pattern: string): readonly string[] | undefined {
+  const properties = splitTopLevel(pattern.slice(1, -1), ',').filter((property) => property !== '');
+  const keys = properties.map((property) => splitTopLevel(splitTopLevel(property, '=')[0] ?? '', ':')[0] ?? '');
+  if (keys.some((key) => /^\.\.\.|^\[|\\/.test(key))) return undefined;
+  return keys.map((key) => key.replace(/^(["'])(.*)\1$/, '$2'));
+}
+
+/** Undefined if the parameter is named like options, or is used as a whole object: destructured, spread or validated. */
+function propertiesReadFrom(name: string, functionText: string): readonly string[] | undefined {
+  const identifier = escaped(name);
+  const wholeUse = String.raw`(?:\}\s*=\s*|\.\.\.|(?:[pP]arse|validate|Object\.)\w*\((?:\w+,\s*)?)${identifier}(?![\w$.])`;
+  if (optionsName.test(name) || new RegExp(wholeUse).test(functionText)) return undefined;
+  const read = String.raw`(?<![\w$.])${identifier}\s*(?:\??\.|(?:\?\.)?\[["'])([\w$\x80-\uffff]+)`;
+  return Array.from(functionText.matchAll(new RegExp(read, 'g')), ([, property = '']) => property);
+}
+
+function escaped(text: string): string {
+  return text.replaceAll(/\W/g, '\\$&');
 }

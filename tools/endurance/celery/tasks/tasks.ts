@@ -27,8 +27,8 @@ export function work(...args: readonly unknown[]): Promise<string> {
   return run(args.slice(0, -1), args.at(-1) as TaskKwargs);
 }
 
-export async function gather(keys: readonly unknown[], named: TaskKwargs): Promise<number> {
-  await run([], named);
+export async function gather(keys: readonly unknown[], kwargs: TaskKwargs): Promise<number> {
+  await run([], kwargs);
   return new Set(keys.map(String)).size;
 }
 
