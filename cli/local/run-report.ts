@@ -1,7 +1,7 @@
 // Prints the final report of `arpeggio run`: the result on stdout, and the outcome with failures and tracebacks on
 // stderr. Also chooses the exit code.
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { strictJson } from '#core/base/python-json.ts';
+import { parsePythonJson } from '#core/base/python-json.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { describeFailedElement, describeStepFailure } from '#core/workflow/status/failure-text.ts';
@@ -56,8 +56,7 @@ function codeOf({ state }: WorkflowStatus): ExitCode {
 function outputText(output: Output, result: JsonText | undefined, status: WorkflowStatus): string | undefined {
   if (output === 'status') return JSON.stringify(status, undefined, 2);
   if (result === undefined) return undefined;
-  const text = strictJson(result);
-  return (output === 'text' ? bareText(JSON.parse(text)) : undefined) ?? text;
+  return (output === 'text' ? bareText(parsePythonJson(result)) : undefined) ?? result;
 }
 
 /**

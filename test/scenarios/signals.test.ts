@@ -46,6 +46,12 @@ describe('a `wait` step, which pauses a workflow until an external signal arrive
   test.each([
     { why: 'an unknown name', name: 'okay', refusal: 'UnknownSignal' },
     { why: 'a wrong type', value: 'yes', refusal: 'Invalid' },
+    {
+      why: 'an object that marks a number in a spec',
+      step: { type: 'integer' },
+      value: { $int: '5' },
+      refusal: 'Invalid',
+    },
     { why: 'a value that enum lacks', step: { enum: [false] }, refusal: 'Invalid' },
     { why: 'an item outside a map', more: { item: [0] }, refusal: 'Invalid' },
     { why: 'a pass outside a loop', more: { pass: 1 }, refusal: 'Invalid' },

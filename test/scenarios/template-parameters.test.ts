@@ -86,6 +86,14 @@ test.each([
   expect(canvasText(storedSpec({ main }, { v: given }))).toContain(`"args":["${want}"]`);
 });
 
+test('a parameter is refused if it has text that Kubernetes would replace', () => {
+  const main = { parameters: [{ name: 'v', type: 'array' }], task: 'a', args: [v] };
+  expect(() => storedSpec({ main }, { v: ['😀', 'a\uDC80'] })).toThrow(
+    String.raw`v: contains the lone surrogate \udc80`,
+  );
+  expect(storedSpec({ main }, { v: ['😀\0', String.raw`\udc80`] }).args).toEqual([['😀\0', String.raw`\udc80`]]);
+});
+
 test('a large integer is not taken for a choice that differs only in its last digit', () => {
   const main = {
     parameters: [{ name: 'v', type: 'integer', enum: [{ $int: '18446744073709551615' }] }],

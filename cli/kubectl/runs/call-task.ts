@@ -1,8 +1,10 @@
 // The `kubectl arpeggio call` command: runs a single task as a Workflow, waits for it, and prints its result.
+import { jsonIn } from '#core/base/json-fields.ts';
 import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';
+import { problemOfTextIn } from '#core/resources/workflow/unstorable-text.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
@@ -69,9 +71,9 @@ function jsonOption(call: Invocation, name: keyof typeof jsonOptions): unknown {
   if (text === undefined) return undefined;
   const invalidOption = new Unusable(`--${name} ${text} is not ${jsonOptions[name].wanted}`);
   if (!text.trimStart().startsWith(jsonOptions[name].opens)) throw invalidOption;
-  try {
-    return markNumbers(parseKeepingNumbers(text));
-  } catch {
-    throw invalidOption;
-  }
+  const value = jsonIn(text, parseKeepingNumbers);
+  if (value === undefined) throw invalidOption;
+  const problem = problemOfTextIn(value);
+  if (problem !== undefined) throw new Unusable(`--${name} ${problem}`);
+  return markNumbers(value);
 }

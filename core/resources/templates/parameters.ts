@@ -14,6 +14,7 @@ import {
   stringifyUnmarked,
 } from '../workflow/marked-numbers.ts';
 import { findNamedResults } from '../workflow/named-result.ts';
+import { problemOfTextIn } from '../workflow/unstorable-text.ts';
 
 /** The types of JSON Schema. */
 export const jsonTypes = ['string', 'integer', 'number', 'boolean', 'array', 'object'] as const;
@@ -113,7 +114,7 @@ export function problemsOfValues(
       const message =
         value === undefined
           ? `is missing and has no default; give ${typeDescriptions[parameter.type]}`
-          : problemOf(parameter, value);
+          : (problemOf(parameter, value) ?? problemOfTextIn(value));
       return message === undefined ? [] : [{ name: parameter.name, message }];
     }),
   ];

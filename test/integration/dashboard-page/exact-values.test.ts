@@ -182,6 +182,12 @@ test('`arpeggio run` passes the values of `-p`, and those of a run that `pull` s
   }
 });
 
+test('`arpeggio run` prints NaN as the task returned it', async () => {
+  const file = fileOf('nan.json', manifestOf('Workflow', 'nan', '{"task": "same", "args": [[{"$float": "NaN"}]]}'));
+  const tasks = fileOf('same.mjs', 'export const same = (value) => value;');
+  expect((await arpeggio('run', file, '--tasks', tasks)).out).toBe('[NaN]\n');
+});
+
 test("the dashboard's form passes random values, and the run's page shows its result unchanged", async () => {
   const page = await lab.open('#/templates/shop/echo');
   onTestFinished(() => page.context().close());

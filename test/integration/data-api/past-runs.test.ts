@@ -267,6 +267,17 @@ describe('the archive of finished runs in PostgreSQL', () => {
     expect(await pastRun('secret')).toMatchObject({ reason: 'NotFound' });
   });
 
+  test('keeps the exact numbers of a result that Redis no longer has', async () => {
+    const result = '[2.0,18446744073709551615]';
+    await lab.space.create('Workflow', 'exact', { wait: 'go' });
+    await lab.untilState('exact', 'WaitingForSignal');
+    await plugin('signal', 'exact', 'go', result, '--wait');
+    await lab.delete('exact');
+    await expect.poll(() => runsIn('second')).toContain('exact');
+    await lab.resultKeys.del(...(await lab.resultKeys.keys('arp:past:*')));
+    expect((await plugin('result', 'exact')).stdout.replaceAll(/\s/g, '')).toBe(result);
+  });
+
   test('reports its failure, and the runs that it lost, in the metrics and in `kubectl arpeggio doctor`', async () => {
     writeFileSync(urlFile, urlOf('missing'));
     await expect.poll(metrics).toContain('arpeggio_history_archive_up{namespace="past"} 0');

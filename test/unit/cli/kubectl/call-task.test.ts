@@ -10,6 +10,7 @@ test.each([
   [['add'], { args: '2' }, '--args 2 is not a list in JSON'],
   [['add'], { args: "['a']" }, "--args ['a'] is not a list in JSON"],
   [['add'], { kwargs: '[1]' }, '--kwargs [1] is not an object in JSON'],
+  [['add'], { args: String.raw`["a\udc80"]` }, String.raw`--args contains the lone surrogate \udc80`],
 ])(
   '`kubectl arpeggio call` rejects invalid input, and creates no Workflow: arguments %j, options %j',
   async (words, options, says) => {
