@@ -3,7 +3,9 @@
 import { randomUUID } from 'node:crypto';
 import type { ContextManager, TextMapPropagator } from '@opentelemetry/api';
 import { defined } from '#core/base/defined.ts';
+import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { isClientHeader } from '#core/celery/headers/client-headers.ts';
+import { problemOfTextIn } from '#core/resources/workflow/unstorable-text.ts';
 import { traceHeadersOf, traceparentHeader } from '#core/telemetry/trace.ts';
 import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { exportedFunctionsOf } from '#worker/tasks/exported-functions.ts';
@@ -80,6 +82,8 @@ export class Client {
     const { taskId, ...run } = options;
     const text = encodeValue(parameters);
     if (!text.startsWith('{')) throw new TypeError(`the parameters are ${formatValue(parameters)}; give an object`);
+    const problem = problemOfTextIn(parseKeepingNumbers(text));
+    if (problem !== undefined) throw new TypeError(`a parameter ${problem}`);
     const sending = { what: { template, parameters: text }, run: checkedRun(run) };
     return (await this.#send(sending, checkedCall(defined({ taskId })).taskId)) as AsyncResult<Value>;
   }

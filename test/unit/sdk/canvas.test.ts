@@ -205,3 +205,7 @@ test('keyword arguments and headers that would be sent empty are refused', () =>
   expect(() => list.s().kwargs(new Map([['a', 1]]) as never)).toThrow('keyword arguments or headers are a Map');
   expect(() => app.task('list', { headers: new Headers({ a: 'b' }) as never })).toThrow('give an object');
 });
+
+test('a parameter with text that the API server would replace is refused', async () => {
+  await expect(app.submit('report', { path: 'a\udc80' })).rejects.toThrow('a parameter contains the lone surrogate');
+});
