@@ -135,7 +135,7 @@ function checkMiss(ended: EndedRun, sent: SentMessage, call: ExpectedCall | unde
   if (own === undefined || ttlMs === undefined) return;
   const before = successesOf(cases, own.task).filter((other) => {
     const sentBefore = other.of.sent.find((each) => isSameAttempt(each, other.execution));
-    return sentBefore !== undefined && sentBefore !== sent && sentBefore.change <= sent.change;
+    return sentBefore?.queue === sent.queue && sentBefore !== sent && sentBefore.change <= sent.change;
   });
   const byUnit = unitsIn({ of: workflow, execution: own }).map((unit) =>
     before.filter((other) => unitsIn(other).some((each) => each.call === unit.call)),
@@ -169,8 +169,9 @@ type Message = readonly [of: WorkflowCase, sent: SentMessage];
  * be equal.
  */
 export function mayWaitFor(waiting: Message, other: Message): boolean {
-  const [workflow, { step }] = waiting;
-  if (workflow.noCache || cacheMsOf(workflow, step) === undefined || other[1].step !== step) return false;
+  const [workflow, { step, queue }] = waiting;
+  if (workflow.noCache || cacheMsOf(workflow, step) === undefined) return false;
+  if (other[1].step !== step || other[1].queue !== queue) return false;
   const [one, another] = [waiting, other].map(([of, sent]) => {
     const execution = of.executions.find((each) => isSameAttempt({ ...each, attempt: sent.attempt }, sent));
     return execution && unitsIn({ of, execution }).map(({ call }) => call);
