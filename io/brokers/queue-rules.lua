@@ -3,8 +3,8 @@
 -- (`encodeTrafficRules`).
 --
 -- Each in-flight task has a permit, which counts toward the concurrency limit. The permits are in the sorted set
--- `<key>:places:<queue>`. A permit is in use only while its message is among a worker's unacknowledged messages, so a
--- crash cannot leak one.
+-- `<key>:places:<queue>`. A permit is in use only while its message is among a worker's unacknowledged messages, or
+-- in the worker's set of early acknowledged tasks, which expires with its lease. So a crash cannot leak one.
 
 -- How soon a worker polls a paused or full queue again. A worker that ends a task claims the next one without waiting.
 local PAUSED_MS, FULL_MS = 1000, 250
@@ -14,14 +14,20 @@ local PERMIT_CHECK_BATCH_SIZE = 200
 -- Long enough to outlive any rule that is in use.
 local RULES_TTL_SECONDS = 7 * 86400
 
-local function countPermits(permits, maxInFlight, time)
+local function isPermitInUse(key, inFlight, tag)
+  -- A tag that ends in `!` means that only a Celery worker has the message, and RabbitMQ no longer does.
+  return redis.call('HEXISTS', inFlight, tag) == 1 or redis.call('HEXISTS', inFlight, tag .. '!') == 1
+    or redis.call('SISMEMBER', string.match(key, '^(.*)arp:') .. 'EARLY_TAGS_KEY' .. inFlight, tag) == 1
+end
+
+local function countPermits(key, queue, maxInFlight, time)
+  local permits = key .. ':places:' .. queue
   local count = redis.call('ZCARD', permits)
   if count < maxInFlight then return count end
   local checked = {}
   for _, permit in ipairs(redis.call('ZRANGE', permits, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
     local inFlight, tag = string.match(permit, '^([^\n]*)\n(.*)')
-    -- A tag that ends in `!` means that only a Celery worker has the message, and RabbitMQ no longer does.
-    if redis.call('HEXISTS', inFlight, tag) == 0 and redis.call('HEXISTS', inFlight, tag .. '!') == 0 then
+    if not isPermitInUse(key, inFlight, tag) then
       redis.call('ZREM', permits, permit)
       count = count - 1
     else
@@ -51,7 +57,7 @@ local function startsOf(key, queue, time)
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
   if maxInFlight > 0 then
-    starts = math.max(0, maxInFlight - countPermits(key .. ':places:' .. queue, maxInFlight, time))
+    starts = math.max(0, maxInFlight - countPermits(key, queue, maxInFlight, time))
     if starts == 0 then return 0, FULL_MS end
   end
   if intervalUs > 0 then

@@ -20,7 +20,7 @@ from .finally_tasks import finally_in, run_with_finally
 from .ignored_results import store_outside_pools
 from .native_mark import with_marks
 from .sender import Sender
-from .steps import OWN_OPTION, Given
+from .steps import OWN_OPTION, Given, operator_setting_in
 from .unsupported import OptedOut, UnsupportedCanvas
 
 SENDER_ATTRIBUTE = '_arpeggio_sender'
@@ -42,7 +42,8 @@ def install(app: Celery, *, queue: str = 'workflows', fallback: bool = True, tru
     """Sends the app's chains, groups, chords and signatures with callbacks through Arpeggio from now on.
 
     `queue` is the broker's name for the TaskQueue that has `canvases`. A canvas that cannot go through Arpeggio runs
-    natively, and the log says why. With `fallback=False` it raises `UnsupportedCanvas` instead.
+    natively, and the log says why. With `fallback=False` it raises `UnsupportedCanvas` instead, as it always does for a
+    canvas with a setting that Celery would ignore, such as `limit`.
     With `trust_hooks=True`, hooks may have their effects when the canvas is sent, also for a step that never runs.
     A second call replaces the options of the first. No call reads the app's settings or connects to a server.
     """
@@ -97,9 +98,9 @@ def _through_arpeggio(native: Callable[..., Any]) -> Callable[..., Any]:
     @functools.wraps(native)
     def apply_async(sig: canvas.Signature, args: Any = None, kwargs: Any = None, *more: Any, **options: Any) -> Any:
         sender: Sender | None = getattr(sig.app, SENDER_ATTRIBUTE, None)
-        last = finally_in(sig.app, {**sig.options, **options}) if sender else []
-        if sender and last:
-            return _apply_with_finally(sender, sig, Given(tuple(args or ()), dict(kwargs or {}), options), last)
+        setting = operator_setting_in({**sig.options, **options}) if sender else None
+        if sender and setting:
+            return _apply_with_setting(sender, sig, Given(tuple(args or ()), dict(kwargs or {}), options), setting)
         if sender and not more and _is_new_canvas(sig, options) and not _is_from_machinery(sys._getframe(1)):
             try:
                 result = sender.send(sig, tuple(args or ()), dict(kwargs or {}), options)
@@ -115,19 +116,25 @@ def _through_arpeggio(native: Callable[..., Any]) -> Callable[..., Any]:
     return apply_async
 
 
-def _apply_with_finally(sender: Sender, sig: canvas.Signature, given: Given, last: list[canvas.Signature]) -> Any:
-    """Celery would never call the tasks of `finally`, so this raises UnsupportedCanvas instead of falling back."""
+def _apply_with_setting(sender: Sender, sig: canvas.Signature, given: Given, setting: str) -> Any:
+    """Celery would ignore the setting, so this raises UnsupportedCanvas instead of falling back."""
+    options = {**sig.options, **given.options}
+    last = finally_in(sig.app, options)
     if not sig.app.conf.task_always_eager:
         if hasattr(sig.app, EMBEDDED_MARK):
-            raise UnsupportedCanvas('finally needs the operator, and this canvas would run natively without a cluster')
+            raise UnsupportedCanvas(f'{setting} needs the operator, but without a cluster this canvas runs natively')
+        if any(options.get(name) for name in OF_NATIVE_CANVAS):
+            raise UnsupportedCanvas(f'{setting} needs the operator, but this is a part of a canvas that runs natively')
         try:
             result = sender.send(sig, given.args, given.kwargs, given.options, last)
         except OptedOut:
-            raise UnsupportedCanvas(f'finally needs the operator, but a part has {OWN_OPTION}=False') from None
+            raise UnsupportedCanvas(f'{setting} needs the operator, but a part has {OWN_OPTION}=False') from None
+        except UnsupportedCanvas as reason:
+            raise UnsupportedCanvas(f'{setting} needs the operator, but {reason}') from None
         if result is not None:
             return result
-    options = {**given.options, OWN_OPTION: False}
-    return run_with_finally(lambda: sig.apply_async(given.args, given.kwargs, **options), last)
+    run = functools.partial(sig.apply_async, given.args, given.kwargs, **{**given.options, OWN_OPTION: False})
+    return run_with_finally(run, last) if last else run()
 
 
 def _is_new_canvas(sig: canvas.Signature, of_call: Mapping[str, Any]) -> bool:

@@ -9,7 +9,7 @@ from __future__ import annotations
 from typing import Any
 
 from .canvas_queue import RUN_TASK
-from .steps import OWN_OPTION, Options, has_finally
+from .steps import OWN_OPTION, Options, operator_setting_in
 
 FOLLOWERS = ('chain', 'chord', 'link', 'link_error')
 # A result backend that cannot count a chord's header uses this task, which gets the group's id and the body.
@@ -20,8 +20,9 @@ def with_marks(name: str, args: Any, options: Options) -> tuple[Any, Options]:
     """The arguments and options for `send_task`. The caller's signatures stay unchanged."""
     if name == RUN_TASK:
         return args, options
-    if has_finally(options):
-        raise TypeError(f'finally needs a signature; write {name}.s(...).apply_async({OWN_OPTION}=...)')
+    setting = operator_setting_in(options)
+    if setting:
+        raise TypeError(f'{setting} needs a signature; write {name}.s(...).apply_async({OWN_OPTION}=...)')
     options = {key: _marked(value) if key in FOLLOWERS else value for key, value in options.items()}
     options.pop(OWN_OPTION, None)
     return _marked(args) if name == CHORD_UNLOCK else args, options

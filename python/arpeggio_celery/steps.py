@@ -17,6 +17,8 @@ from .unsupported import OptedOut, UnsupportedCanvas
 OWN_OPTION = 'arpeggio'
 # The setting that lists the tasks which run after the canvas has ended.
 FINALLY = 'finally'
+# A canvas that runs natively does not break these settings. The operator also accepts names in camel case.
+HARMLESS_NATIVELY = ('title', 'ttlafterfinished', 'defaultqueue', 'showresult', 'nocache')
 HANDLERS = ('link', 'link_error')
 # These options of a chain or chord are about its last step.
 OF_LAST_STEP = ('task_id', 'group_id', 'group_index')
@@ -71,9 +73,19 @@ def calls_in(steps: Steps, with_handlers: bool = False) -> Iterator[Call]:
             yield from calls_in(each, with_handlers)
 
 
-def has_finally(options: Mapping[str, Any]) -> bool:
+def operator_setting_in(options: Mapping[str, Any]) -> str | None:
+    """The name of a setting of the run that only the operator can honour, such as `limit`, `deadline` or `finally`."""
     settings = options.get(OWN_OPTION)
-    return isinstance(settings, Mapping) and bool(settings.get(FINALLY))
+    if not isinstance(settings, Mapping):
+        return None
+    return next((str(name) for name, value in settings.items() if _needs_operator(str(name), value)), None)
+
+
+def _needs_operator(name: str, value: Any) -> bool:
+    plain = name.replace('_', '').lower()
+    if plain == 'waitforrelease':
+        return bool(value == 'Required')
+    return plain not in HARMLESS_NATIVELY and (bool(value) if plain == FINALLY else value is not None)
 
 
 class StepReader:
@@ -86,8 +98,9 @@ class StepReader:
         options = _merged(sig.options, given.options)
         if options.get(OWN_OPTION) is False:
             raise OptedOut
-        if self._has_read_root and has_finally(options):
-            raise TypeError(f'{FINALLY} applies to the whole canvas; give it to apply_async of the outermost signature')
+        setting = operator_setting_in(options) if self._has_read_root else None
+        if setting:
+            raise TypeError(f'{setting} applies to the whole canvas; give it to apply_async of the outermost signature')
         self._has_read_root = True
         passed = {name: value for name, value in options.items() if name not in NOT_PASSED_ON}
         args = tuple(sig.args) if sig.immutable else (*given.args, *sig.args)

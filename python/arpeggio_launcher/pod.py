@@ -25,6 +25,7 @@ class Pod:
         # The app's own setting may change it when Celery starts: see `settings/pool_type.py`.
         self.pool_type = self.pool_in_spec
         self.prefetch = int(self.options.get('prefetch') or 1)
+        # Without `spec.acks`, the app's own setting may change it when Celery starts: see `settings/app_settings.py`.
         self.acks_late: bool = self.options.get('acks') != 'Early'
         self.keeps_result_store = bool(self.options.get('keepsResultBackend'))
         self.ejection: dict[str, Any] = json.loads(env.get('ARPEGGIO_EJECTION') or '{}')

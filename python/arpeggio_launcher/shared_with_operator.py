@@ -149,6 +149,8 @@ COPY_RESULTS_TASK = "celery.accumulate"
 COPY_FIELD = "arpeggio_copy"
 MAX_CLIENT_ID_RESULT_BYTES = 16777216
 ERRBACK_HEADER = "arpeggio_errback"
+EARLY_ACK_MARKER = "AcknowledgedEarly"
+NO_SECOND_RUN = "it is not run again, because acks_late or reject_on_worker_lost is False"
 ON_LOST_HEADER = "arpeggio_on_lost"
 DELIVERIES_HEADER = "arpeggio_deliveries"
 DEATHS_HEADER = "arpeggio_deaths"
@@ -345,13 +347,18 @@ HELD_ONLY_ARGUMENT = "arpeggio_held_only"
 _IO_BROKERS_QUEUE_RULES_LUA = r"""local PAUSED_MS, FULL_MS = 1000, 250
 local PERMIT_CHECK_BATCH_SIZE = 200
 local RULES_TTL_SECONDS = 7 * 86400
-local function countPermits(permits, maxInFlight, time)
+local function isPermitInUse(key, inFlight, tag)
+return redis.call('HEXISTS', inFlight, tag) == 1 or redis.call('HEXISTS', inFlight, tag .. '!') == 1
+or redis.call('SISMEMBER', string.match(key, '^(.*)arp:') .. 'arp:early:' .. inFlight, tag) == 1
+end
+local function countPermits(key, queue, maxInFlight, time)
+local permits = key .. ':places:' .. queue
 local count = redis.call('ZCARD', permits)
 if count < maxInFlight then return count end
 local checked = {}
 for _, permit in ipairs(redis.call('ZRANGE', permits, 0, PERMIT_CHECK_BATCH_SIZE - 1)) do
 local inFlight, tag = string.match(permit, '^([^\n]*)\n(.*)')
-if redis.call('HEXISTS', inFlight, tag) == 0 and redis.call('HEXISTS', inFlight, tag .. '!') == 0 then
+if not isPermitInUse(key, inFlight, tag) then
 redis.call('ZREM', permits, permit)
 count = count - 1
 else
@@ -375,7 +382,7 @@ maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
 if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
 local starts, waitMs = math.huge, 0
 if maxInFlight > 0 then
-starts = math.max(0, maxInFlight - countPermits(key .. ':places:' .. queue, maxInFlight, time))
+starts = math.max(0, maxInFlight - countPermits(key, queue, maxInFlight, time))
 if starts == 0 then return 0, FULL_MS end
 end
 if intervalUs > 0 then

@@ -13,10 +13,12 @@ from .shared_with_operator import KEY_HEADER, REPLACES_HEADER, STEP_ID_HEADER
 if TYPE_CHECKING:
     from celery.worker.request import Request
 
-# The last two bits are the kind of id: 0 for a message, 1 for a carrier, 3 for a message's latest attempt event.
+# The last two bits are the kind of id: 0 for a message, 1 for a carrier, 2 for a marker, 3 for an attempt event.
 ALL_BUT_LAST_DIGIT = '[0-9a-f]{8}-[0-9a-f]{4}-8[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{11}'
 MESSAGE_ID, CARRIER_ID = re.compile(ALL_BUT_LAST_DIGIT + '[048c]'), re.compile(ALL_BUT_LAST_DIGIT + '[159d]')
 ROUND_AND_ATTEMPT = 0xFFF << 64 | 0xFFFF << 2
+# The engine repeats a task after these errors (`workerLostExceptions`).
+LOST_ERRORS = ('WorkerLostError', 'Terminated')
 
 
 def is_step_id(task_id: object) -> bool:
@@ -25,6 +27,10 @@ def is_step_id(task_id: object) -> bool:
 
 def is_carrier_id(task_id: object) -> bool:
     return isinstance(task_id, str) and CARRIER_ID.fullmatch(task_id) is not None
+
+
+def marker_id_of(step_id: str) -> str:
+    return f'{step_id[:-1]}{int(step_id[-1], 16) + 2:x}'
 
 
 def record_id_of(step_id: str) -> str:

@@ -578,6 +578,51 @@ def test_a_finally_option_that_cannot_be_honoured_raises_an_error_and_nothing_is
     assert natively_sent(app) == []
 
 
+@pytest.mark.parametrize(
+    'settings',
+    [{'limit': {'name': 'n'}}, {'deadline': 5}, {'max_parallel': 2}, {'waitForRelease': 'Required'}, {'dealine': 5}],
+)
+@pytest.mark.parametrize(
+    ('source', 'error'),
+    [
+        ("(a | b.set(serializer='pickle')).apply_async(arpeggio=settings)", arpeggio_celery.UnsupportedCanvas),
+        ('(a | b.set(arpeggio=False)).set(arpeggio=settings).delay()', arpeggio_celery.UnsupportedCanvas),
+        ('(a.set(arpeggio=settings) | b)()', TypeError),
+        ('a.type.apply_async(arpeggio=settings)', TypeError),
+    ],
+)
+def test_a_setting_that_celery_would_ignore_raises_an_error_and_nothing_is_sent(app, settings, source, error):
+    with pytest.raises(error, match=next(iter(settings))):
+        eval(source, dict(zip('abcdef', signatures(app)), settings=settings))
+    assert natively_sent(app) == []
+
+
+def test_a_single_signature_with_a_limit_goes_to_the_operator(app):
+    signatures(app)[0].apply_async(arpeggio={'limit': {'name': 'n'}})
+    assert [message.payload[1]['limit'] for message in taken(app, app.canvases)] == [{'name': 'n'}]
+
+
+def test_a_canvas_with_only_settings_that_celery_cannot_break_may_run_natively(app):
+    a, b, *_ = signatures(app)
+    settings = {'title': 't', 'ttl_after_finished': 5, 'show_result': False, 'limit': None}
+    (a | b.set(arpeggio=False)).apply_async(arpeggio=settings)
+    assert len(natively_sent(app)) == 1
+
+
+@pytest.mark.parametrize('method', ['apply', 'apply_async'])
+def test_a_canvas_with_a_limit_and_a_deadline_runs_eagerly(app, method):
+    app.conf.task_always_eager = method == 'apply_async'
+
+    @app.task(shared=False)
+    def double(n):
+        return 2 * n
+
+    settings = {'limit': {'name': 'n'}, 'deadline': 5}
+    assert getattr(double.s(1) | double.s(), method)(arpeggio=settings).get() == 4
+    assert getattr(group(double.s(1), double.s(2)), method)(arpeggio=settings).get() == [2, 4]
+    assert getattr(double, method)((1,), arpeggio=settings).get() == 2
+
+
 @pytest.mark.parametrize(('divisor', 'state'), [(1, 'Succeeded'), (0, 'Failed')])
 def test_a_task_in_the_finally_option_also_runs_with_task_always_eager(app, divisor, state):
     app.conf.task_always_eager = True

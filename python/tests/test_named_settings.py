@@ -73,12 +73,12 @@ def test_the_list_of_overridden_celery_settings_matches_the_settings_that_a_work
         ({'worker_prefetch_multiplier': '1', 'task_acks_late': True, 'broker_connection_max_retries': None}, None, {}),
         ({'broker_url': 'redis://redis.invalid:6379', 'result_backend': 'redis://localhost/3'}, None, {}),
         ({'broker_heartbeat': 10, 'task_time_limit': 5, 'broker_transport': 'redis'}, None, {}),
-        ({'task_acks_late': False}, None, {REPLACED: ['task_acks_late']}),
+        ({'task_acks_late': False, 'task_reject_on_worker_lost': True}, None, {}),
         ({'broker_url': 'redis://redis.invalid/1'}, None, {REPLACED: ['broker_url']}),
         (
             {'CELERYD_CONCURRENCY': 8, 'CELERY_ACKS_LATE': False},
             None,
-            {REPLACED: ['task_acks_late', 'worker_concurrency']},
+            {REPLACED: ['worker_concurrency']},
         ),
         ({'CELERY_WORKER_POOL': 'threads', 'CELERY_TASK_RESULT_EXPIRES': 5}, 'CELERY', {REPLACED: ['worker_pool']}),
         ({'celery_worker_eta_task_limit': 5}, 'celery', {REPLACED: ['worker_eta_task_limit']}),
@@ -104,6 +104,26 @@ def test_the_list_of_overridden_celery_settings_matches_the_settings_that_a_work
 )
 def test_a_worker_reports_overridden_unknown_and_ineffective_celery_settings(pod_with, settings, namespace, named):
     assert start(app_with(settings, namespace), pod_with(broker=REDIS, results=REDIS)) == named
+
+
+@pytest.mark.parametrize(
+    ('settings', 'namespace', 'acks', 'is_late', 'named'),
+    [
+        ({}, None, None, True, {}),
+        ({'task_acks_late': False}, None, None, False, {}),
+        ({'CELERY_ACKS_LATE': False}, None, None, False, {}),
+        ({'CELERY_TASK_ACKS_LATE': False}, 'CELERY', None, False, {}),
+        ({'CELERY_ACKS_LATE': False}, 'CELERY', None, False, {}),
+        ({'task_annotations': {'*': {'acks_late': False}}}, None, None, False, {}),
+        ({'task_acks_late': False}, None, 'Late', True, {REPLACED: ['task_acks_late']}),
+    ],
+)
+def test_an_app_that_disables_late_acknowledgement_gets_its_way_unless_the_pool_sets_acks(
+    pod_with, settings, namespace, acks, is_late, named
+):
+    app, pod = app_with(settings, namespace), pod_with(broker=REDIS, results=REDIS)
+    pod.options.update({'acks': acks} if acks else {})
+    assert (start(app, pod), app.tasks['pay'].acks_late) == (named, is_late)
 
 
 @pytest.mark.parametrize(

@@ -15,7 +15,7 @@ under a setting's old name (\`CELERY_ACKS_LATE\`), with Django's prefix (\`CELER
 
 The pool's condition [\`SettingsSafe\`](../look-up/troubleshooting-settings.md), the log of its pods and \`kubectl arpeggio init\` report the following for your app, without the settings' values:
 
-- **Replaced settings**, unless the app has Celery's default, the pool's value or an address on \`localhost\`. \`task_acks_late = False\` is reported if the app sets it explicitly.
+- **Replaced settings**, unless the app has Celery's default, the pool's value or an address on \`localhost\`.
 - **Unknown settings**: those that look like Celery's and are not on this page. They are left unchanged.
 - **A release of Celery after ${celeryReleases.newest}.** The pool runs it if it has all the APIs that the launcher needs.
 

@@ -9,6 +9,7 @@ import { addedField, clearedField, followsHeader } from '#core/celery/headers/co
 import { awsDomains, defaultAwsDomain } from '#core/connection/aws-hosts.ts';
 import { noIdentityMessage, issuerErrorAdvice, renewKeysBeforeMs } from '#core/connection/pod-identity.ts';
 import { TEMPORARY_REFUSAL_PATTERN } from '#core/connection/temporary-refusals.ts';
+import { earlyAckMarker, forbiddenByApp } from '#core/workflow/state/runs-once.ts';
 import { limits } from '#core/base/limits.ts';
 import { republishedHeader, routedHeader } from '#core/celery/amqp-message.ts';
 import { binaryHeader, defaultTensorKey } from '#core/celery/values/binary-value.ts';
@@ -154,6 +155,8 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     COPY_FIELD: copyField,
     MAX_CLIENT_ID_RESULT_BYTES: limits.listBytes,
     ERRBACK_HEADER: errbackHeader,
+    EARLY_ACK_MARKER: earlyAckMarker,
+    NO_SECOND_RUN: forbiddenByApp,
     ON_LOST_HEADER: message.onLostHeader,
     DELIVERIES_HEADER: message.deliveriesHeader,
     DEATHS_HEADER: message.deathsHeader,

@@ -50,6 +50,10 @@ export async function leave(call: Invocation): Promise<number> {
   if (isSet(call, 'undo')) return undo(call, queues, scope);
   if (queues.length === 0 && !isSet(call, 'allNamespaces'))
     throw new Unusable(`there are no TaskQueues in ${scope}; use -n to select another namespace, or -A for all`);
+  call.terminal.out(
+    'First remove fallback=False, and the options limit, deadline, max_parallel, wait_for_release and finally, from ' +
+      'your app. From now on arpeggio_celery raises UnsupportedCanvas for them; --undo ends that.\n',
+  );
   await requireDataApi(call);
   await setLeaving(call, queues);
   call.terminal.out(`spec.leaving is set on ${pluralize(queues.length, 'TaskQueue')} in ${scope}; --undo removes it\n`);
@@ -62,7 +66,7 @@ export async function leave(call: Invocation): Promise<number> {
   call.terminal.out(`No work in ${scope} needs the operator any more, and clients run new canvases natively.\n`);
   const effects = await effectsOfUninstall(call, last.queues);
   print(call, 'out', 'The uninstall ends the dashboard and the lists of past runs and tasks.', effects);
-  call.terminal.out('You can now remove install(app) and arpeggio= options from your app.\n');
+  call.terminal.out('You can now remove install(app) and the remaining arpeggio= options from your app.\n');
   return pluginExitCodes.Succeeded;
 }
 

@@ -105,8 +105,8 @@ const replacedSettings: readonly SettingVerdict[] = [
   replaced(
     'task_acks_late',
     'spec.acks',
-    "By default a task whose pod dies runs again. With `acks: Early` it is lost. A task's own `acks_late` " +
-      'still applies.',
+    "Only if the pool sets `acks`. If neither is set, a task whose pod dies runs again. A task's own `acks_late` " +
+      'always applies.',
   ),
   replaced(
     'task_publish_retry_policy',

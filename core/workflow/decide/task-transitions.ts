@@ -17,7 +17,7 @@ import { taskSlotOf } from '../state/layout.ts';
 import type { Observation } from './observation.ts';
 import { resultLimitOf, type ResultLimits } from './result-limit.ts';
 import type { RunState } from '../state/run-state.ts';
-import { runsOnce } from '../state/runs-once.ts';
+import { forbiddenByApp, runsOnce } from '../state/runs-once.ts';
 import { withAdded } from '../values/added-members.ts';
 import { poisonFailure, escalatesAfterDeath, shouldRetry } from './retry-policy.ts';
 import { hasEnded, isInFlight, readSlot, ticksAfter, type Moment, type Slot, type SlotState } from '../state/slots.ts';
@@ -216,6 +216,7 @@ function afterLostAttempt(attempt: Attempt, failure: Failure, context: RecordCon
   if (!mayTryAgain) return ended(step, 'Revoked', failure);
   const escalation = escalated(attempt, failure, context);
   if (escalation !== undefined) return escalation;
-  if (slot.lost >= limits.lostAttempts || runsOnce(step)) return ended(step, 'Lost', failure);
+  const isForbidden = runsOnce(step) || readError(failure.exc).message.includes(forbiddenByApp);
+  if (slot.lost >= limits.lostAttempts || isForbidden) return ended(step, 'Lost', failure);
   return { state: 'Waiting', lost: slot.lost + 1, attempt: slot.attempt + 1, carried: false };
 }

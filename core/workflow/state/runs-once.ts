@@ -38,3 +38,12 @@ function inputsOf(plan: Plan, map: MapStep): readonly number[] {
 function isWithin(plan: Plan, step: number, element: number): boolean {
   return step === element || membersOf(stepAt(plan, element)).some((inner) => isWithin(plan, step, inner));
 }
+
+/**
+ * Only a worker knows whether its Celery app lets a lost task run again. So a worker that acknowledges a step early
+ * first stores this text under `noResultMarkerIdOf` the step.
+ */
+export const earlyAckMarker = 'AcknowledgedEarly';
+
+/** Part of the error of a lost attempt that must not be repeated. */
+export const forbiddenByApp = 'it is not run again, because acks_late or reject_on_worker_lost is False';

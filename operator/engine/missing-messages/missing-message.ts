@@ -3,6 +3,7 @@
 import { unknownCause } from '#core/deaths/death-cause.ts';
 import type { MissingMessageVerdict } from '#core/workflow/decide/missing-message.ts';
 import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
+import { forbiddenByApp } from '#core/workflow/state/runs-once.ts';
 import { taskIdOf } from '#core/workflow/publish/message.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 
@@ -14,14 +15,19 @@ export interface MissingMessage {
   readonly nodename?: string | undefined;
   /** Set if the message is that of this task of the step's replacement. */
   readonly partId?: string;
+  /** Whether a worker had acknowledged the message and begun its task, which must then not run again. */
+  readonly wasAckedEarly?: boolean;
 }
 
+const lostForGood = engineFailure('WorkerLost', `the task was lost with its worker, and ${forbiddenByApp}`);
+
 /** Notifies the run that this attempt will never produce a result. */
-export function reportMissingMessage({ outstanding, fate, nodename, partId }: MissingMessage): void {
+export function reportMissingMessage({ outstanding, fate, nodename, partId, wasAckedEarly }: MissingMessage): void {
   const { driver, step, member, attempt, id } = outstanding;
   // Another round may have begun while the queues were searched. This attempt is not part of it.
   if (taskIdOf(driver.run.identity, { step, member, attempt }) !== id) return;
-  const failure = partId === undefined ? failureOf(fate, nodename) : failureOfPart(fate, partId);
+  const found = partId === undefined ? failureOf(fate, nodename) : failureOfPart(fate, partId);
+  const failure = fate === 'Lost' && wasAckedEarly === true ? lostForGood : found;
   driver.observe({ step, member, attempt, seen: fate === 'Lost' ? 'Lost' : 'Failed', failure });
 }
 

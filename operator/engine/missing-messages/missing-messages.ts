@@ -2,6 +2,7 @@
 // ended them without one, or somebody removed them. The periodic poll for results (`Sweep`) calls this so that a run
 // does not wait forever.
 import { noResultMarkerIdOf } from '#core/base/task-id.ts';
+import { earlyAckMarker } from '#core/workflow/state/runs-once.ts';
 import { CeleryMissingMessages } from './celery-missing-messages.ts';
 import { BrokerQueries } from './broker-queries.ts';
 import type { Outstanding } from '../run/outstanding.ts';
@@ -54,24 +55,24 @@ export class MissingMessages {
     const missingAtCelery = await this.#celery.findAmong([...unreported, ...ofReplacements]);
     const missing = [...watched, ...missingAtCelery.filter(({ outstanding }) => !ofReplacements.has(outstanding))];
     const uncheckable = unreported.filter(isUncheckable);
-    const resultless = await this.#markedAsResultless([
-      ...missing.map(({ outstanding }) => outstanding),
+    const lostParts = await this.#replacements.lost(stalled, missingAtCelery);
+    const markers = await this.#markersOf([
+      ...[...lostParts, ...missing].map(({ outstanding }) => outstanding),
       ...uncheckable,
     ]);
+    const isResultless = (each: Outstanding): boolean => ![undefined, earlyAckMarker].includes(markers.get(each));
     return [
-      ...(await this.#replacements.lost(stalled, missingAtCelery)),
-      ...missing.map((each) => (resultless.has(each.outstanding) ? { ...each, fate: 'NoResult' as const } : each)),
-      ...uncheckable
-        .filter((each) => resultless.has(each))
-        .map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
-    ];
+      ...lostParts,
+      ...missing.map((each) => (isResultless(each.outstanding) ? { ...each, fate: 'NoResult' as const } : each)),
+      ...uncheckable.filter(isResultless).map((outstanding) => ({ outstanding, fate: 'NoResult' as const })),
+    ].map((each) => ({ ...each, wasAckedEarly: markers.get(each.outstanding) === earlyAckMarker }));
   }
 
-  /** The messages that one of Arpeggio's workers has marked as leaving no result. */
-  async #markedAsResultless(unreported: readonly Outstanding[]): Promise<ReadonlySet<Outstanding>> {
-    if (unreported.length === 0) return new Set();
+  /** Arpeggio's workers mark a message that leaves no result, and one that they acknowledge early. */
+  async #markersOf(unreported: readonly Outstanding[]): Promise<ReadonlyMap<Outstanding, string | undefined>> {
+    if (unreported.length === 0) return new Map();
     const markers = await this.#ports.results.preview(unreported.map(({ id }) => noResultMarkerIdOf(id) ?? id));
-    return new Set(unreported.filter((_, index) => markers[index] !== undefined));
+    return new Map(unreported.map((each, index) => [each, markers[index]?.head]));
   }
 
   async #missingFromWatchedQueues(unreported: readonly Outstanding[]): Promise<readonly MissingMessage[]> {

@@ -111,9 +111,10 @@ def _notices_of(app: Celery) -> dict[str, list[str]]:
     broker = 'amqp://' if 'amqp' in _scheme_of(conf.first('broker_url', 'BROKER_URL')) else 'redis://'
     urls = {'CELERY_BROKER_URL': broker + 'localhost', 'CELERY_RESULT_BACKEND': 'redis://localhost'}
     settings = AppSettings(pod, Servers(pod, urls), '')
+    settings.follow_own_acks(conf)
     settings.record_own_values(conf)
     reported = {*URL_SETTINGS, *BROKER_PARTS, *RESULTS_PARTS, *(f'{key}.global_keyprefix' for key in PREFIX_KEYS)}
-    notices = notices_of(app, pod, settings.differing - reported - {'worker_concurrency'}, bool(conf.task_acks_late))
+    notices = notices_of(app, pod, settings.differing - reported - {'worker_concurrency'}, settings.own_acks_late)
     return {**concerns_of_app(app, pod), **notices}
 
 

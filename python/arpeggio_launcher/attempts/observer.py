@@ -36,6 +36,12 @@ class AttemptObserver:
     def on_start(self, request: Request) -> None:
         self._record.began(self._attempt_of(request))
 
+    def on_early_ack(self, request: Request) -> None:
+        """Call this before the acknowledgement. Otherwise the operator would send a step again if this worker died."""
+        attempt = self._attempt_of(request)
+        if attempt.step or attempt.replaced_step:
+            self._record.mark_early_ack(attempt)
+
     def on_terminate(self, request: Request) -> None:
         """The operator takes a stored REVOKED for the end of a step, unless an event says that the step still runs."""
         attempt = self._attempt_of(request)

@@ -18,7 +18,7 @@ from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS, is_temporary_refusal
 from ..pod import Pod
 from ..pod_status import log
-from ..step_ids import record_id_of
+from ..step_ids import marker_id_of, record_id_of
 from .batches import Batches
 from .open_parts import OpenParts
 
@@ -27,10 +27,13 @@ if TYPE_CHECKING:
 
 BRIEF_MS = shared.EVENT_TTL_MS['Begun']
 LATEST_MS = 2**53
+# After these ends, a step goes on under the same id.
+CONTINUING_STATES = ('Retrying', 'Requeued', 'Replaced')
 
 
 class Attempt:
     is_end_written = False
+    is_marked_early = False
     traceback: str | None = None
 
     def __init__(self, event: dict[str, Any], step: str | None, replaced_step: str | None) -> None:
@@ -69,6 +72,7 @@ class Record:
     """The pool's threads add attempts without a lock, since they use only operations that are atomic in Python."""
 
     def __init__(self, client: Redis, results_prefix: str, pod: Pod) -> None:
+        self._client = client
         self._batches = Batches(pod)
         self.gpu_samples = self._batches.gpu_samples
         self._write_events = client.register_script(shared.WRITE_EVENTS_LUA)
@@ -94,7 +98,21 @@ class Record:
         attempt.reported_at = 0  # So it is due.
         self.write()
 
+    def mark_early_ack(self, attempt: Attempt) -> None:
+        """Stores the marker of `core/workflow/state/runs-once.ts` at once. It outlasts this worker, unlike `Begun`."""
+        attempt.is_marked_early = True
+        try:
+            self._client.set(self._marker_key(attempt), shared.EARLY_ACK_MARKER, px=shared.EVENT_TTL_MS['Replaced'])
+        except REDIS_ERRORS as error:
+            log(f'{attempt.event["id"]} may run again if this worker dies, because Redis could not be told: {error}')
+
+    def _marker_key(self, attempt: Attempt) -> str:
+        return self._start_of_results + marker_id_of(str(attempt.replaced_step or attempt.step))
+
     def ended(self, attempt: Attempt, state: str, **details: object) -> None:
+        if attempt.is_marked_early and not attempt.replaced_step and state not in CONTINUING_STATES:
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._client.delete(self._marker_key(attempt))
         attempt.event = {**attempt.event, 'attempt': state, 'endedAtMs': cluster_clock.now_ms(), **details}
         # In this order, a concurrent snapshot finds the attempt in at least one of the two collections.
         self._changed.append(attempt)

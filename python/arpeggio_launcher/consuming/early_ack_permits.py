@@ -1,15 +1,15 @@
-"""Keeps counting a task as running, for `perKey` limits and for `unique`, after its message was acknowledged early.
+"""Keeps counting a task as running, for `maxInFlight`, `perKey` and `unique`, after its message was acknowledged early.
 
 Those options count a task as running while its delivery tag is in the worker's Redis hash of unacknowledged messages
-(`io/brokers/keyed-queues/round-robin.lua`). Acknowledging the message before the task has run removes the tag from that
-hash. So this module moves the tag into a separate Redis set, which also counts. The set expires with the worker's
-lease.
+(`queue-rules.lua` and `keyed-queues/round-robin.lua` in `io/brokers/`). Acknowledging the message before the task has
+run removes the tag from that hash. So this module moves the tag into a separate Redis set, which also counts. The set
+expires with the worker's lease.
 """
 
 from __future__ import annotations
 
 import contextlib
-from typing import TYPE_CHECKING, Iterable
+from typing import TYPE_CHECKING, Iterable, Mapping
 
 from ..connections.redis_errors import REDIS_ERRORS
 from ..shared_with_operator import LEASE_MS
@@ -26,17 +26,26 @@ class EarlyAckPermits:
         self._client = client
         self._key = key
         self._keyed: set[str] = set()
+        # The queues that have `maxInFlight`.
+        self._limited: set[str] = set()
         self._is_used = False
 
     def record_keyed(self, tags: Iterable[str], held: set[str]) -> None:
         """Remembers messages from per-key queues. `held` has the tags of all messages that the worker holds."""
         self._keyed = {*(self._keyed & held), *tags}
 
-    def mark_acknowledged(self, tag: str) -> None:
+    def mark_acknowledged(self, tag: str, queue: str) -> None:
         """Call this before acknowledging a task that has not ended."""
-        if tag in self._keyed:
-            self._is_used = True
-            self.running.add(tag)
+        if tag not in self._keyed and queue not in self._limited:
+            return
+        self._is_used = True
+        self.running.add(tag)
+        if (
+            tag not in self._keyed
+        ):  # On RabbitMQ, such a message leaves the in-flight record without `enter_if_running`.
+            with contextlib.suppress(*REDIS_ERRORS), self._client.pipeline() as pipe:
+                self.enter_if_running(pipe, tag)
+                pipe.execute()
 
     def enter_if_running(self, pipe: Pipeline, tag: str) -> None:
         """`pipe` is the transaction that removes the tag from the in-flight record."""
@@ -48,8 +57,10 @@ class EarlyAckPermits:
         with contextlib.suppress(*REDIS_ERRORS):
             self._client.srem(self._key, tag)
 
-    def renew(self) -> None:
+    def renew(self, queue_rules: Mapping[bytes, bytes]) -> None:
         """Renews the set, and removes tags that `leave` missed because of a Redis error or a concurrent add."""
+        # The second number of a rule is `maxInFlight` (`encodeTrafficRules`).
+        self._limited = {queue.decode() for queue, rule in queue_rules.items() if rule.split()[1:2] != [b'0']}
         if not self._is_used:
             return
         with self._client.pipeline(transaction=False) as pipe:

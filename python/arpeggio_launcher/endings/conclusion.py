@@ -58,7 +58,8 @@ class Conclusion:
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
         if self.early and request.time_start and not request.arpeggio_has_ended:
-            self.early.mark_acknowledged(self.intake.tag_of(request))
+            self.early.mark_acknowledged(self.intake.tag_of(request), self.intake.queue_of(request))
+            self.attempts.on_early_ack(request)
         self.intake.expect_settlement(request, returns)
 
     def begin(self, request: Request, ending: Ending) -> None:

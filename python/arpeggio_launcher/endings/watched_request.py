@@ -17,7 +17,8 @@ from celery.worker.request import Request
 
 from ..cluster_clock import cluster_clock
 from ..consuming.running_tasks import snapshot_of
-from ..step_ids import step_id_of
+from ..shared_with_operator import NO_SECOND_RUN
+from ..step_ids import LOST_ERRORS, is_of_workflow, step_id_of
 from .ending import Ending, Settlement, ending_by, error_in, storable
 
 if TYPE_CHECKING:
@@ -77,6 +78,7 @@ class WatchedRequest(Request):
             exc_info = storable(exc_info)
             if not self.arpeggio_has_ended:
                 self.arpeggio_conclusion.kills.explain(exc_info, error_in(exc_info), self.arpeggio_kills_before)
+                _forbid_second_run(self, error_in(exc_info))
         ending = ending_by(exc_info, was_traced=kwargs.get('return_ok', False))
         # For a task that has raised this error, Celery would end the whole worker, with the message unsettled.
         with contextlib.suppress(*([MemoryError] if isinstance(ending.error, MemoryError) else [])):
@@ -146,6 +148,14 @@ def _conclude_if_in_hooks(request: WatchedRequest) -> None:
 def _acknowledges_failures(task: Any) -> bool:
     own = getattr(task, 'acks_on_failure', None)
     return bool(task.acks_on_failure_or_timeout if own is None else own)
+
+
+def _forbid_second_run(request: WatchedRequest, error: BaseException) -> None:
+    """The operator sends a step again after its process has died, unless the error says otherwise."""
+    task = request.task
+    is_forbidden = not task.acks_late or task.reject_on_worker_lost is False
+    if is_forbidden and type(error).__name__ in LOST_ERRORS and is_of_workflow(request.id, request.request_dict):
+        error.args = (f'{error} ({NO_SECOND_RUN})',)
 
 
 def _state_of_success(request: WatchedRequest) -> str:

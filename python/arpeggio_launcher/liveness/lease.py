@@ -132,5 +132,5 @@ class Lease:
         in_flight.to_remove.difference_update(ended)
         in_flight.held.difference_update(ended)
         self.instructions.update(cordon_ms, bool(has_withdrawn), queue_rules)
-        in_flight.early.renew()
+        in_flight.early.renew(queue_rules)
         cluster_clock.measure_if_due(client, prefix)

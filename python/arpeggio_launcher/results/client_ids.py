@@ -16,11 +16,9 @@ from celery.backends.redis import RedisBackend
 
 from .. import shared_with_operator as shared
 from ..large_values.results import Reference
-from ..step_ids import header_of, step_of_client_id
+from ..step_ids import LOST_ERRORS, header_of, step_of_client_id
 from .step_claims import UNRECORDED
 
-# The engine repeats a task after these errors (`workerLostExceptions`).
-LOST_ERRORS = ('WorkerLostError', 'Terminated')
 # The options of chords' bodies that are failing just now, by their ids.
 failing_bodies: dict[object, object] = {}
 

@@ -10,7 +10,7 @@ import os
 from typing import Any
 from urllib.parse import unquote
 
-from celery import Celery
+from celery import Celery, Task
 from celery.app.utils import Settings
 from celery.utils.text import match_case
 
@@ -20,7 +20,7 @@ from ..connections.servers import Servers, split_urls
 from ..pod import Pod
 from ..pod_status import log
 from . import address_settings
-from .named_settings import replaced_in
+from .named_settings import asks_for_early_acks, replaced_in
 from .other_apps import OtherApps
 
 # The visibility timeout. kombu would redeliver the message of a long task; the operator requeues those of dead workers.
@@ -73,10 +73,17 @@ class AppSettings:
         self._put(sender.conf, {key: value for key, value in self.replaced.items() if key != 'task_acks_late'})
 
     def put(self, conf: Settings, **_: object) -> None:
-        self.own_acks_late = bool(conf.task_acks_late)
+        self.follow_own_acks(conf)
         # No heartbeat is sent while solo runs a task, or a task holds the GIL. An app may have a value for that reason.
         is_kept = not self._servers.is_rabbitmq or self._pod.pool_type == 'solo' or is_set(conf, 'broker_heartbeat')
         self._put(conf, self.replaced if is_kept else {**self.replaced, 'broker_heartbeat': HEARTBEAT_SECONDS})
+
+    def follow_own_acks(self, conf: Settings) -> None:
+        """Late acknowledgement is the default only if neither the pool nor the application has chosen."""
+        self.own_acks_late = bool(conf.task_acks_late)
+        if 'acks' not in self._pod.options and asks_for_early_acks(conf):
+            Task.acks_late = self._pod.acks_late = False
+            self.replaced['task_acks_late'] = self.in_pool['task_acks_late'] = False
 
     def _put(self, conf: Settings, replaced: dict[str, Any]) -> None:
         os.environ.update(self._servers.variables())  # dotenv may have replaced them.
@@ -93,6 +100,8 @@ class AppSettings:
 
     def record_own_values(self, conf: Settings) -> None:
         self.differing |= replaced_in(conf, self.in_pool)
+        if 'acks' not in self._pod.options:
+            self.differing.discard('task_acks_late')
         if conf.broker_transport and not address_settings.fits_broker(conf.broker_transport, self._servers):
             self.differing.add('broker_transport')
 

@@ -41,6 +41,10 @@ def replaced_in(conf: Settings, in_pool: Mapping[str, Any]) -> set[str]:
     return {name for name, ours in in_pool.items() if _is_own(conf, name) and _differs(conf, name, ours)}
 
 
+def asks_for_early_acks(conf: Settings) -> bool:
+    return _is_own(conf, 'task_acks_late') and not conf.task_acks_late
+
+
 def notices_of(app: Celery, pod: Pod, replaced: set[str], app_acks_late: bool) -> dict[str, list[str]]:
     """Returns the names to report, keyed by the reasons of `core/celery/settings/setting-notices.ts`."""
     unknown, is_other_pool = set(_unknown_in(app.conf)), pod.pool_type != pod.pool_in_spec

@@ -113,14 +113,14 @@ print(any(one is not other and one[0] == other[0] and one[1] < other[2] and othe
   },
 );
 
-test("a WorkerPool's settings override the Celery settings of a Django project, with or without the CELERY_ prefix", async () => {
+test("a WorkerPool's settings override the Celery settings of a Django project, except for its early acknowledgement", async () => {
   // The project's settings have no prefixes.
   const connection = { ...redis.connection(1), keyPrefix: '', resultKeyPrefix: '' };
   const options = { app: django, connection, requirements: withGreenPools };
   const pod = await startLaunched({ ...options, podUid: 'django' });
   try {
     const source = "print(*app.send_task('settings').get(timeout=60))";
-    expect(await runPython(options, source), pod.output()).toBe('True True 315360000 priority');
+    expect(await runPython(options, source), pod.output()).toBe('False False 315360000 priority');
   } finally {
     await pod.stop(0);
   }

@@ -54,22 +54,20 @@ test.concurrent.for<{ release: CeleryRelease; broker: string; db: number }>([
     const slow = await Promise.all(['celery', 'stranger', 'unserved'].map((queue) => start('elsewhere', queue)));
     await start('tomorrow', 'tomorrow');
     await expect.poll(async () => (await calls('celery')) + (await calls('stranger')), within).toBe(2);
-    const again = await start('elsewhere', 'doomed');
+    const lost = await start('elsewhere', 'doomed');
     const failing = await start('elsewhere', 'doomed-for-good', { retry: { maxRetries: 0, onLost: 'Fail' } });
     await expect.poll(() => Promise.all(doomedQueues.map(calls)), within).toEqual([1, 1]);
     // Celery acknowledges a moment after a task has begun. Until then its message is not lost with the worker.
     await expect.poll(() => workflows.brokerKeys.keys('*unacked:*:pod-b.*'), within).toEqual([]);
     process.kill(-doomed.pid, 'SIGKILL');
 
-    expect((await failing.endedWithin(lostWithinMs)).result).toMatch(
-      /WorkerLost.*a task in the replacement disappeared/,
-    );
-    await expect.poll(() => calls('replace:doomed'), within).toBe(2);
-    await workflows.redis.mset(['doomed', 'celery', 'stranger', 'unserved'].flatMap((name) => [`open:${name}`, '']));
-    const later = await startLaunched({ ...options, podUid: 'pod-c', queues: ['doomed', 'unserved'] });
+    for (const run of [lost, failing])
+      expect((await run.endedWithin(lostWithinMs)).result).toMatch(/WorkerLost.*it is not run again/);
+    await workflows.redis.mset(['celery', 'stranger', 'unserved'].flatMap((name) => [`open:${name}`, '']));
+    const later = await startLaunched({ ...options, podUid: 'pod-c', queues: ['unserved'] });
     onTestFinished(() => later.stop(0));
-    for (const run of [again, ...slow]) expect((await run.endedWithin(within.timeout)).result).toBe('3');
-    for (const name of ['celery', 'stranger', 'unserved', 'tomorrow', 'doomed-for-good'])
+    for (const run of slow) expect((await run.endedWithin(within.timeout)).result).toBe('3');
+    for (const name of ['celery', 'stranger', 'unserved', 'tomorrow', ...doomedQueues])
       expect(await calls(`replace:${name}`)).toBe(1);
   },
 );

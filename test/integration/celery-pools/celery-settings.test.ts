@@ -113,7 +113,6 @@ test.concurrent.for([
   async (row, context) => {
     const own = {
       worker_pool: 'threads',
-      task_acks_late: false,
       task_reject_on_worker_lost: true,
       task_ack_late: true,
       broker_use_ssl: { ssl_cert_reqs: 'none' },
@@ -130,7 +129,6 @@ test.concurrent.for([
       row.spell('task_ack_late'),
       'broker_use_ssl',
       'redis_password',
-      'task_acks_late',
       "the app's worker_pool overrides spec.celery.pool",
     ];
     for (const text of [verdict?.message, pod.output()]) {

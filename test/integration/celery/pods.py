@@ -10,7 +10,7 @@ from celery import Celery
 from kombu import Exchange, Queue
 
 app = Celery("pods", broker="redis://127.0.0.1:1/0", backend="redis://127.0.0.1:1/0")
-app.conf.update(broker_read_url="redis://127.0.0.1:1/0", task_acks_late=False)
+app.conf.update(broker_read_url="redis://127.0.0.1:1/0")
 media = Exchange("media", type="topic")
 app.conf.task_queues = [Queue("images", media, "image.#"), Queue("videos", media, "video.*")]
 if "AUTO_DELETE" in os.environ:

@@ -102,6 +102,22 @@ describe.each(kinds)('a worker on %s with Celery %s and the pool %s', (place, re
   });
 });
 
+test.each(['Redis', 'RabbitMQ'] as const)(
+  "a running task that was acknowledged early counts against its queue's `maxInFlight` on %s",
+  async (place) => {
+    const { client, free, start, send, begun } = await labOn(place, '5.7.0', 'threads', { maxInFlight: 1 });
+    await start('pod-a');
+    await send('wait early', ['one', 'two']);
+    await until(async () => expect(await begun()).toEqual(['one']));
+    // The worker has a free slot, which it has to give to this later task.
+    await send('wait', ['free'], free);
+    await until(async () => expect(await begun()).toHaveLength(2));
+    expect(await begun()).toEqual(['one', 'free']);
+    await client.set('open:one', '1');
+    await until(async () => expect(await begun()).toEqual(['one', 'free', 'two']));
+  },
+);
+
 test("a finished task that RabbitMQ redelivers after a lost connection does not count against the queue's `maxInFlight`", async () => {
   const { client, start, send, begun } = await labOn('RabbitMQ', '5.7.0', 'threads', { maxInFlight: 1 });
   await start('pod-a');

@@ -3650,7 +3650,7 @@ spec:
                   format: int64
                   nullable: true
                 acks:
-                  description: When a Celery worker acknowledges a task. Late, the default, acknowledges after the task has ended, so the task runs again if its pod dies. Early acknowledges before the task starts, so the task never runs twice, but is lost if its pod dies.
+                  description: 'When a Celery worker acknowledges a task. Late acknowledges after the task has ended, so the task runs again if its pod dies. Early acknowledges before the task starts, so the task never runs twice, but is lost if its pod dies. Default: Late, unless the app sets task_acks_late to False.'
                   type: string
                   enum:
                     - Late

@@ -90,7 +90,9 @@ function haveSameBroker(one: Process, other: Process): boolean {
 
 function appNotices({ found }: PoolDraft): readonly Notice[] {
   return [
-    ...remark('In a pool, a task whose pod dies runs again. For tasks that must never run twice, set acks: Early.'),
+    ...remark(
+      'In a pool, a task whose pod dies runs again, unless the app sets task_acks_late = False or the pool acks: Early.',
+    ),
     ...noticesOfComments(found === undefined ? [] : settingComments(found.app)),
     ...remark(
       found === undefined &&
