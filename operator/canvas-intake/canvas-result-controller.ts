@@ -6,6 +6,7 @@ import { withEndNumber } from '#core/celery/results/end-number.ts';
 import { runOutcomeTtlSeconds } from '#core/celery/results/result-expiry.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';
 import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
+import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
 import { knownStatusOf, isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
@@ -149,7 +150,7 @@ export class CanvasResultController implements Controller {
   ): Promise<Requeue | undefined> {
     const key = keyOf(workflow);
     const mayBeOverwritten = (this.#revokeRaceUntilMs.get(key) ?? 0) > this.#deps.nowMs();
-    const digest = hash('sha256', text);
+    const digest = digestOf(workflow, text);
     const isStored = mayBeOverwritten ? (await results.read([id]))[0] === text : this.#lastStored.get(key) === digest;
     const keepsEndsFrom = firstEndToKeep(workflow, mayBeOverwritten);
     const expiresSeconds = isLive(workflow) ? undefined : runOutcomeTtlSeconds(text, resultExpiryOf(workflow));
@@ -197,7 +198,7 @@ export class CanvasResultController implements Controller {
     if (
       stored === undefined &&
       mayLackTaskResults(workflow, ageMs) &&
-      this.#lastStored.get(keyOf(workflow)) !== hash('sha256', text)
+      this.#lastStored.get(keyOf(workflow)) !== digestOf(workflow, text)
     )
       await failClientIdsOfWorkflow(workflow, text, { ports, deps: this.#deps });
     return text;
@@ -220,6 +221,14 @@ export class CanvasResultController implements Controller {
     const [glance] = state === 'Failed' ? await ports.results.preview([resultTaskId]) : [];
     return (glance?.bytes ?? 0) > limits.messageBytes ? undefined : (await ports.results.read([resultTaskId]))[0];
   }
+}
+
+/**
+ * A success is stored only once, even if a later status changes its text. The client may have deleted it since, to wait
+ * for a new run with the same id.
+ */
+function digestOf(workflow: CachedWorkflow, text: string): string {
+  return statusOf(text) === 'SUCCESS' ? `SUCCESS of ${runUidOf(workflow)}` : hash('sha256', text);
 }
 
 function isOutcomeTooOld(workflow: CachedWorkflow, nowMs: number): boolean {

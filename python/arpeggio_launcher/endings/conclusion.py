@@ -58,8 +58,10 @@ class Conclusion:
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
         if self.early and request.time_start and not request.arpeggio_has_ended:
-            self.early.mark_acknowledged(self.intake.tag_of(request), self.intake.queue_of(request))
-            self.attempts.on_early_ack(request)
+            request.arpeggio_early_tag = self.intake.tag_of(request)
+            self.early.mark_acknowledged(request.arpeggio_early_tag, self.intake.queue_of(request))
+            if not returns:
+                self.attempts.on_early_ack(request)
         self.intake.expect_settlement(request, returns)
 
     def begin(self, request: Request, ending: Ending) -> None:
@@ -128,8 +130,8 @@ class Conclusion:
             self.primary_calls.report_end(request, ending)
 
     def _release_permit(self, request: Request) -> None:
-        if self.early and self.early.running and self.intake.tag_of(request) in self.early.running:
-            self.early.leave(self.intake.tag_of(request))
+        if self.early and self.early.running and request.arpeggio_early_tag in self.early.running:
+            self.early.leave(request.arpeggio_early_tag)
             self.intake.on_permit_released()
 
     def _decide(self, request: Request, ending: Ending) -> None:

@@ -41,6 +41,8 @@ class WatchedRequest(Request):
     arpeggio_stopped_as: str | None = None
     # Whether the task was concluded while it ran its last hooks (`final_hooks.py`).
     arpeggio_is_in_hooks = False
+    # The tag that the message had in the in-flight record, if it was acknowledged before the task ended.
+    arpeggio_early_tag = ''
     # How many processes the kernel had killed for memory when the task began.
     arpeggio_kills_before = 0
     # For a call of celery-batches: how many calls share its slot, and whether the app has stored no result for it.

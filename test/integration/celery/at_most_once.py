@@ -21,4 +21,6 @@ def pay(order, victim=None):
     return order
 
 
-app.task(name='pay late', acks_late=True, reject_on_worker_lost=False)(lambda *args: pay.run(*args))
+@app.task(name='pay late', acks_late=True, reject_on_worker_lost=False)
+def pay_late(order, victim):
+    return pay.run(order, victim)
