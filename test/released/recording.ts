@@ -78,11 +78,9 @@ export function writeRecording(
   mkdirSync(join(import.meta.dirname, folder), { recursive: true });
   for (const [name, recorded] of Object.entries(all)) {
     const text = anywhere(recorded);
-    const left = [homedir(), tmpdir()].find((path) => text.includes(`${path}/`));
-    if (left !== undefined) {
-      const at = text.indexOf(`${left}/`);
-      throw new Error(`${folder}/${name} would name a file of this machine: ${text.slice(at, at + 100)}`);
-    }
+    // A path with a variable of Kubernetes, such as `$(ARPEGGIO_POD_UID)`, is that of a pod.
+    const [left] = new RegExp(`(${homedir()}|${tmpdir()})/(?![\\w-]*\\$\\().{0,100}`).exec(text) ?? [];
+    if (left !== undefined) throw new Error(`${folder}/${name} would name a file of this machine: ${left}`);
     writeFileSync(join(import.meta.dirname, folder, name), text);
   }
 }

@@ -29,5 +29,5 @@ export function launcherFileIn(configMaps: readonly StoredObject[], digest = '')
 export function releasedLauncher(commit: string): Pick<Launcher, 'words'> & Partial<Launcher> {
   const words = recordedLauncherWords(commit).map((word) => word.replaceAll('$$', '$'));
   const file = launcherFileIn(recordedConfigMaps(commit));
-  return file.length === 0 ? { words } : { words, mounted: { words, digest: words.at(-1) ?? '', file: () => file } };
+  return { words, mounted: { words, digest: words.at(-1) ?? '', file: () => file } };
 }

@@ -19,6 +19,7 @@ export const releases: readonly Release[] = [
   { commit: 'ecaf97a1', version: '0.6.0', format: 6, unrecordedFormat: 4 },
   { commit: '6ff87cfa', version: '0.7.0', format: 7, unrecordedFormat: 4 },
   { commit: 'ddd68182', version: '0.8.0', format: 8, unrecordedFormat: 4 },
+  { commit: 'd634d11d', version: '0.9.0', format: 9, unrecordedFormat: 4 },
 ];
 
 /** The only release whose chart and programs are kept. */

@@ -30,40 +30,12 @@ const objectOf = (kind: string, name: string, spec: object) => {
   return { apiVersion: 'arpeggio.dev/v1alpha1', kind, metadata: { name, namespace: 'demo' }, spec };
 };
 
-const template = { task: 'train', queue: 'work', args: [{ $parameter: 'rate' }, { $parameter: 'weights' }] };
-
 /** A new field of a resource needs a value here. If it needs a step of its own, add that to the page and below. */
 const manifests = [
   objectOf('TaskQueue', 'work', {}),
   objectOf('WorkerPool', 'plain', { ...celery, image: 'shop:1' }),
-  objectOf('WorkerPool', 'shop', {
-    ...celery,
-    image: 'shop:1',
-    undoFailingRelease: true,
-    accelerator: { check: 'Require' },
-  }),
-  objectOf('WorkerPool', 'follower', { ...celery, workloadRef: { name: 'native' } }),
-  objectOf('Workflow', 'migrate', { task: 'migrate', queue: 'work', waitForRelease: 'Required', cancel: true }),
-  objectOf('WorkflowTemplate', 'train', {
-    ...template,
-    waitForRelease: 'Required',
-    parameters: [
-      { name: 'rate', type: 'float' },
-      { name: 'weights', type: 'array', items: 'float' },
-    ],
-  }),
+  objectOf('WorkerPool', 'shop', { ...celery, image: 'shop:1' }),
 ];
-
-const labels = { app: 'native' };
-const worker = { name: 'worker', image: 'shop:1', command: ['celery', '-A', 'shop', 'worker'] };
-const native = {
-  ...objectOf('Deployment', 'native', {
-    replicas: 0,
-    selector: { matchLabels: labels },
-    template: { metadata: { labels }, spec: { containers: [worker] } },
-  }),
-  apiVersion: 'apps/v1',
-};
 
 /** The paths of a value's fields, as the page writes them. */
 function pathsIn(value: unknown, path = ''): readonly string[] {
@@ -80,7 +52,6 @@ const fieldsIn = (objects: readonly { kind: string; spec: object }[]) =>
   objects.flatMap(({ kind, spec }) => pathsIn(spec).map((path) => `${kind} ${path}`));
 
 test('the rollback test covers every field that the manual says a rollback to the last release erases', () => {
-  expect(page).toContain(`**To ${version}`);
   expect(listed.filter((field) => !fieldsIn(manifests).includes(field))).toEqual([]);
 });
 
@@ -124,7 +95,7 @@ test(
         .map(({ metadata }) => metadata!.uid!);
     };
     const untilRolledOut = async (): Promise<void> => {
-      for (const name of ['plain', 'shop', 'follower']) {
+      for (const name of ['plain', 'shop']) {
         const { generation } = (await poolOf(name)).metadata;
         const status = { rolledOutGeneration: generation, readyReplicas: 1, replicas: 1 };
         await expect.poll(() => poolOf(name), patiently).toMatchObject({ status });
@@ -137,7 +108,6 @@ test(
     const [redis, { client, prefix }] = [brokerKeysOf(connection), brokerOf(connection)];
     await openTestNamespace(cluster.api, 'demo', connection);
     onTestFinished(fakeWorkerLeases({ api: cluster.api, namespace: 'demo', except: '' }, client, [prefix]));
-    await kubectl(['apply', '-f', '-'], native);
     await apply();
     const today = await startTestOperator(await installed());
     onTestFinished(() => today.stop());
@@ -147,27 +117,11 @@ test(
     for (const pods of [plainPods, shopPods]) await redis.hset('unacked', claimOf(pods), '["{}","","work"]');
     await expect.poll(() => read(`get taskqueue work -n demo`), patiently).toMatchObject({ status: { inFlight: 2 } });
 
-    await kubectl(['delete', 'workflow/migrate', '-n', 'demo']);
-    const parameters = [
-      { name: 'rate', type: 'number' },
-      { name: 'weights', type: 'array' },
-    ];
-    await kubectl(['apply', '-f', '-'], objectOf('WorkflowTemplate', 'train', { ...template, parameters }));
-    for (const pool of ['shop', 'follower']) await shell(pause.replace('shop', pool));
-    await shell(untilIdle.replace('shop', 'follower'));
+    await shell(pause);
     await expect.poll(async () => JSON.stringify(await poolOf('shop')), patiently).toContain('finishing running tasks');
     expect(await podsOf('shop')).toEqual(shopPods);
     await redis.hdel('unacked', claimOf(shopPods));
     await shell(untilIdle);
-    await kubectl([
-      'patch',
-      'workerpool/follower',
-      '-n',
-      'demo',
-      '--type=merge',
-      '-p',
-      '{"spec":{"image":"shop:1","workloadRef":null}}',
-    ]);
 
     await today.stop();
     await shell(rollBack.replace('REVISION', '1'));
@@ -178,10 +132,9 @@ test(
     });
     onTestFinished(() => released.stop(0).then(() => program.remove()));
     await expect.poll(storedFields, patiently).toEqual([]);
-    for (const pool of ['shop', 'follower', 'plain']) await shell(resume.replace('shop', pool));
+    for (const pool of ['shop', 'plain']) await shell(resume.replace('shop', pool));
     await untilRolledOut();
     expect(await podsOf('plain')).toEqual(plainPods);
-    await kubectl(['wait', '--for=condition=Ready', 'workflowtemplate/train', '-n', 'demo']);
 
     await released.stop(0);
     await install(join(REPOSITORY, 'charts/arpeggio'));

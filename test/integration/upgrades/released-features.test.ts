@@ -15,7 +15,6 @@ import {
 } from '../../released/feature-lab.ts';
 import { loadFeatures, type LoadedFeatures } from '../../released/load-features.ts';
 import { runSql } from '../../released/postgres-text.ts';
-import { lastRelease } from '../../released/releases.ts';
 import { testedRecordings } from '../../released/tested-releases.ts';
 import { shownByDataApi } from '../../released/shown-by-data-api.ts';
 import { readValues } from '../../released/value-files.ts';
@@ -51,7 +50,7 @@ describe.each(testedRecordings(2))('after an upgrade from Arpeggio $version', ({
 
   beforeAll(async () => {
     lab = await openFeatureLab(await openWorkflowLab(namespace, { plain: true }), rabbit);
-    loaded = await loadFeatures(lab, commit, lastRelease.commit);
+    loaded = await loadFeatures(lab, commit);
     for (const name of celeryConnections) {
       const pod = await podOf(lab.cluster.api, name);
       const container = await startContainer(pod, lab.connections[name], lab.cluster.api);

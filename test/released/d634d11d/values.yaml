@@ -8,6 +8,7 @@ workerImage: registry.example/arpeggio/worker:1
 podUser: fixed
 allowedPodAnnotations: ['prometheus.io/*']
 allowedPodLabels: [team, 'kueue.x-k8s.io/*']
+rootAndHostPathNamespaces: [other]
 replicas: 3
 divideWork: false
 busyNamespaces: [default]
@@ -17,7 +18,7 @@ watchNamespaces: [default, other]
 payloads: { maxResultBytes: 2097152, maxListBytes: 33554432 }
 cache: { maxEntries: 1000, maxBytes: 1048576, maxLargeBytes: 1073741824 }
 timeZones: { configMap: time-zones }
-history: { maxRuns: 500, maxAge: 2160h, postgresSecret: history }
+history: { maxRuns: 500, maxAge: 2160h, keepValues: false, postgresSecret: history }
 workflowDefaults: { ttlAfterFinished: 7d }
 shareProcessNamespace: false
 records: { maxAge: 6h }

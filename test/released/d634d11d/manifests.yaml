@@ -510,3 +510,30 @@ spec:
       readinessProbe: { tcpSocket: { port: 5432 } }
   initContainers:
     - { name: migrate, image: 'registry.example/shop:1', workingDir: /srv/shop, securityContext: { runAsGroup: 1001 } }
+---
+apiVersion: arpeggio.dev/v1alpha1
+kind: WorkerPool
+metadata: { name: follower }
+spec:
+  queues: [shop]
+  runtime: Celery
+  celery: { app: shop }
+  workloadRef: { name: shop-worker, container: worker }
+  accelerator: { count: 1, check: Require }
+  undoFailingRelease: true
+---
+apiVersion: arpeggio.dev/v1alpha1
+kind: WorkflowTemplate
+metadata: { name: tune }
+spec:
+  parameters:
+    - { name: rate, type: float, default: 1 }
+    - { name: weights, type: array, items: float, default: [1, 0.5] }
+  task: tune
+  args: [{ $parameter: rate }, { $parameter: weights }, { $float: 2 }]
+  waitForRelease: Preferred
+---
+apiVersion: arpeggio.dev/v1alpha1
+kind: Workflow
+metadata: { name: migrate }
+spec: { task: migrate, waitForRelease: Required }
