@@ -166,16 +166,11 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     expect(status).toMatchObject({ state: 'Succeeded', result: [7, 'small', 'changed'] });
   });
 
-  test('new runs get the results that the older release cached, including a large result stored outside Redis', async () => {
-    const cache = { ttl: '12h', version: '3' };
-    const small = await lab.space.run('small-again', { task: 'gate', args: ['cached'], cache });
-    expect(small).toMatchObject({ result: 'cached', steps: [{ cachedFrom: 'cache-small' }] });
-    const chain = [{ task: 'large', args: [1_100], cache }, { task: 'measure' }];
-    expect(await lab.space.run('large-again', { chain, defaultQueue: 'volume' })).toMatchObject({
-      result: [1_100],
-      cached: 1,
-    });
-    expect(Object.keys(readVolume(lab.volume))).toHaveLength(1);
+  test("new runs compute again what the older release cached, and leave its entry's large result on the volume", async () => {
+    const chain = [{ task: 'large', args: [1_100], cache: { ttl: '12h', version: '3' } }, { task: 'measure' }];
+    const status = await lab.space.run('large-again', { chain, defaultQueue: 'volume' });
+    expect([status.result, status.cached]).toEqual([[1_100], undefined]);
+    expect(Object.keys(readVolume(lab.volume))).toHaveLength(2);
   });
 
   describe('a CanvasRun (a run stored only in Redis, without a Workflow object)', () => {

@@ -199,22 +199,11 @@ describe.each(testedRecordings(4))('after an upgrade from Arpeggio $version', ({
       expect((await lab.space.workflowStatus('items-live')).steps?.[0]).toMatchObject({ cachedItems: 2 });
     });
 
-    test('are used by a new run, even if that run has a different batch size', async () => {
-      const over = [2, 5, 3, 1];
-      const map = { task: 'make_vectors', over, args: [1], batch: 3, cache: { ...cache, sameImage: true } };
-      const status = await lab.space.run('small-again', {
-        chain: [{ map }, { task: 'check_vectors', args: [over, Date.now()] }],
-      });
-      expect(status.result).toEqual([4, 1]);
-      expect(status.steps?.[0]).toMatchObject({ cachedItems: 3, cachedFrom: 'items-small' });
-    });
-
-    test('are used by a new run also when they are stored on a volume', async () => {
+    test('are computed again by a new run, because their keys lack the queue and the headers', async () => {
       const over = lengths.toReversed();
       const chain = [{ map: { task: 'large', over, chunk: 2, cache } }, { task: 'measure' }];
       const status = await lab.space.run('large-again', { chain, defaultQueue: 'volume' });
-      expect(status.result).toEqual([over]);
-      expect(status.steps?.[0]).toMatchObject({ cachedItems: over.length, cachedFrom: 'items-large' });
+      expect([status.result, status.cached]).toEqual([[over], undefined]);
     });
   });
 
