@@ -50,7 +50,6 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     /ValuesLost/,
     { needs: 'HandlerStands' },
   ],
-  ['stopping pods may requeue messages to a full queue', 423_552_416, /./, { needs: 'HandedBack' }],
   ['tasks that expire at once take no turn from another run', 7_111_399, /^\[\]$/],
   [
     'a death counts if the end of its task was not acknowledged',

@@ -139,7 +139,8 @@ describe.concurrent.each([
       await reports('it is uncordoned', 0, 5);
 
       for (const way of ['return', 'raise', 'retry', 'ignore', 'reject']) await send(way, 'end');
-      await send('expired', 'end', { expires: '2001-01-01T00:00:00+00:00' });
+      // Celery revokes an expired id, and the workers on one RabbitMQ share their revokes.
+      await send(`expired-${runtime}`, 'end', { expires: '2001-01-01T00:00:00+00:00' });
       await send('unknown', 'misspelled');
       const ends = async (): Promise<object> => {
         const batches = await resultKeysOf(connection).lrange(attemptEventListKey, 0, -1);
@@ -171,7 +172,7 @@ describe.concurrent.each([
         'reject 0': ended(runtime === 'Celery' ? 'Rejected' : 'Raised', {
           error: expect.stringContaining('no text') as string,
         }),
-        'expired 0': ended('Stopped', { error: 'expired' }),
+        [`expired-${runtime} 0`]: ended('Stopped', { error: 'expired' }),
         'unknown 0': ended('Raised', { task: 'misspelled', error: expect.stringMatching(/^NotRegistered/) as string }),
       });
       await reports('tasks have ended in each way', 0, 11);
