@@ -8496,7 +8496,7 @@ spec:
                   type: boolean
                   nullable: true
                 showResult:
-                  description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
+                  description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true, but the result of a run that an app sent is sealed unless this is set.
                   type: boolean
                   nullable: true
                 errbackException:
@@ -8506,7 +8506,7 @@ spec:
                     - ChordError
                     - Original
                 celeryCanvas:
-                  description: The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ids and headers from it; the other fields are only for display. If you copy the Workflow and edit its tasks, remove this field.
+                  description: The canvas that a Celery client sent, which the operator encrypts. Tasks get their arguments, ids and headers from it; the other fields are only for display. To repeat the run, use kubectl arpeggio resubmit.
                   type: string
                   maxLength: 1500000
                   nullable: true
@@ -8936,6 +8936,10 @@ spec:
                   description: The exact result as JSON text. Set only if result cannot hold one of its numbers, such as 2.0 or NaN.
                   type: string
                   maxLength: 4096
+                sealedResult:
+                  description: The encrypted result of a run that an app sent. kubectl arpeggio result prints it.
+                  type: string
+                  maxLength: 65536
                 resultTaskId:
                   description: The Celery task id of the final result. Pass it to Celery's AsyncResult.
                   type: string

@@ -15,6 +15,7 @@ export interface DataApiConfig extends Pick<
   | 'historyUrl'
   | 'namespace'
   | 'podName'
+  | 'keySecret'
   | 'watchNamespaces'
   | 'allowedHosts'
   | 'sharedConnections'
@@ -44,6 +45,7 @@ export function parseDataApiConfig(env: Environment): DataApiConfig {
   return {
     namespace: parseName(env, 'ARPEGGIO_NAMESPACE', undefined),
     podName: parseName(env, 'ARPEGGIO_POD_NAME', undefined),
+    keySecret: parseName(env, 'ARPEGGIO_KEY_SECRET', 'arpeggio-operator-key'),
     watchNamespaces: parseNames(env, 'ARPEGGIO_WATCH_NAMESPACES'),
     allowedHosts: parseList(env['ARPEGGIO_ALLOWED_HOSTS'] ?? '*', ','),
     sharedConnections: parseGroups(env),

@@ -6,6 +6,8 @@ import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import type { CredentialSource } from '#io/kube/credentials.ts';
 import { openHealthServer } from '#io/process/health.ts';
+import { keysInSecret } from '#io/sealing/key-secret.ts';
+import { SealKeys } from '#io/sealing/seal-keys.ts';
 import { mayShareIn } from '#operator/connections/connection-claims.ts';
 import { ConnectionRegistry } from '#operator/connections/connection-registry.ts';
 import { TlsManager } from './certificates/tls-manager.ts';
@@ -36,6 +38,8 @@ import { routerFor } from './serving/router.ts';
 import { attemptResources } from './tasks/attempt-resources.ts';
 import { QueuedTasks } from './waiting/queued-tasks.ts';
 import { CacheEntries } from './contents/cache-entries.ts';
+import { SealRequests } from './contents/seal-requests.ts';
+import { UnsealedWorkflows } from './contents/unsealed-workflows.ts';
 
 export interface DataApiOptions {
   readonly kubeConfig: CredentialSource;
@@ -60,7 +64,8 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   );
   const gateway = new QueueGateway({ client, connections, watchNamespaces, sharedConnections, log });
   const postgres = config.historyUrl === undefined ? undefined : new PostgresHistory(config.historyUrl, config);
-  const served = servedResources({ client, gateway, postgres });
+  const sealKeys = new SealKeys(keysInSecret(client, config, 'Read'), Date.now);
+  const served = servedResources({ client, gateway, postgres }, sealKeys);
   const stopping = new AbortController();
   let isReady = false;
   const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady });
@@ -85,13 +90,16 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   };
 }
 
-function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway }): readonly ServedResource[] {
+function servedResources(
+  history: HistoryDeps & { readonly gateway: QueueGateway },
+  sealKeys: SealKeys,
+): readonly ServedResource[] {
   const { client, gateway } = history;
   const canvasRuns = new CanvasRunGateway(client, gateway);
   const workflows = new WorkflowNames(client, canvasRuns);
   const contents = { gateway, workflows, gone: new RecentlyDeleted() };
   const tasks = [new DeadLetters(contents), new QueuedTasks(client, contents), new TaskResults(contents)];
-  const runs = new RunGateway(gateway, history, canvasRuns);
+  const runs = new RunGateway(gateway, history, canvasRuns, sealKeys);
   const withStarts = withRecordedStarts.bind(undefined, client);
   const ofRuns = [
     new WorkflowTasks({ gateway, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
@@ -100,7 +108,9 @@ function servedResources(history: HistoryDeps & { readonly gateway: QueueGateway
     new PastWorkflows(history),
     new CanvasRuns(canvasRuns),
     new CacheEntries(gateway),
-    new Signals(gateway, runs),
+    new Signals(gateway, runs, sealKeys),
+    new UnsealedWorkflows({ gateway, runs, sealKeys }),
+    new SealRequests(client, sealKeys),
   ];
   const counts = [new Backlogs(client, gateway), new KeyBacklogs(gateway)];
   return [...tasks, ...counts, ...ofRuns, ...trendResources(client, gateway), ...attemptResources(client, contents)];

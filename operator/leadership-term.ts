@@ -49,6 +49,7 @@ export interface TermOptions extends Pick<
   | 'nowMs'
   | 'timers'
   | 'ports'
+  | 'sealKeys'
   | 'telemetry'
   | 'term'
   | 'leadership'

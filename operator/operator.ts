@@ -9,6 +9,8 @@ import { processTimers } from '#io/process-timers.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { openTraces } from '#io/telemetry/open-traces.ts';
 import { PrometheusMetrics } from '#io/telemetry/prometheus.ts';
+import { keysInSecret } from '#io/sealing/key-secret.ts';
+import { SealKeys } from '#io/sealing/seal-keys.ts';
 import type { Config } from './config.ts';
 import { whileCertain } from './control/leader-clients.ts';
 import type { ControllerDeps, ControllerSetup } from './controllers/controller-deps.ts';
@@ -62,11 +64,14 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
       ? undefined
       : await openMetricsServer({ port: config.metricsPort, metrics, reflectors, term: reported, nowMs });
   const events = new EventRecorder({ client, instance: config.podName, log });
-  const runtime = { nowMs, telemetry: metrics, tracing, timers: processTimers, ports: realPorts };
+  const sealKeys = new SealKeys(keysInSecret(client, config, 'Write'), nowMs);
+  const runtime = { sealKeys, nowMs, telemetry: metrics, tracing, timers: processTimers, ports: realPorts };
   const shared = { ...runtime, client, reflectors, events, log, config, onTerm: (now: typeof facts) => (facts = now) };
   const connected = (): ReadonlySet<string> => facts?.connections.namespaces() ?? new Set();
   const lead: Parameters<typeof runLeading>[0]['lead'] = (term, leadership, partition) => {
     ({ isCertain } = leadership);
+    // The data API needs the key too, and cannot write it.
+    sealKeys.load().catch((err: unknown) => log.warn({ err }, 'cannot read the key for sealing arguments'));
     const historyHealthOf = (namespace: string) => facts?.historyMonitor.healthOf(namespace);
     void runHeartbeats({ ...shared, client: whileCertain(client, leadership), term, partition, historyHealthOf });
     return runTerm({ ...shared, term, leadership, partition }, setups);

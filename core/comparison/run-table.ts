@@ -6,6 +6,7 @@ import type { PastWorkflowFields } from '#core/resources/queue-contents/past-wor
 import { parsedResultOf } from '#core/resources/workflow/exact-result.ts';
 import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import { pluralize } from '#core/why/why.ts';
+import { needsEditRole } from '#core/resources/sealing/sealed-run.ts';
 import { buildValueTable, type ComparedValues, type ValueTable } from './value-table.ts';
 
 export const maxComparedRuns = 2_000;
@@ -42,6 +43,7 @@ export function buildRunTable(listed: readonly ComparedRun[], hasMore: boolean):
         (run) => run.omitsValues === true,
         "no values were kept, because the chart's history.keepValues was false",
       ),
+      ...count((run) => run.redacted === true, needsEditRole),
       ...count((run) => run.omittedParameters !== undefined, 'some parameters were too long to keep'),
       ...count(lacksResult, 'no result was kept: it was too large, hidden by showResult, or recorded before 0.9.0'),
     ],
@@ -53,8 +55,8 @@ function valuesOf(run: ComparedRun): ComparedValues {
   return { label: run.metadata.name, state: run.state, input, result: parsedResultOf(run) };
 }
 
-function lacksResult({ state, result, omitsValues }: ComparedRun): boolean {
-  return state === 'Succeeded' && result === undefined && omitsValues !== true;
+function lacksResult({ state, result, omitsValues, redacted }: ComparedRun): boolean {
+  return state === 'Succeeded' && result === undefined && omitsValues !== true && redacted !== true;
 }
 
 /** The names of the columns that can be plotted, those of results first. */

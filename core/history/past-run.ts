@@ -7,6 +7,7 @@ import { parseJson, stringifyJson, type JsonText } from '../base/json-text.ts';
 import { run48Of } from '../base/task-id.ts';
 import { routingRepresentativesOf } from '../canvas/routing-representatives.ts';
 import type { PastFailure, PastStep, PastWorkflowFields } from '../resources/queue-contents/past-workflow.ts';
+import { confidentialPartOf, isConfidential } from '../resources/sealing/sealed-run.ts';
 import { runUidOf } from '../resources/sent-canvases/run-uid.ts';
 import { storedValueOf, type Parameter } from '../resources/templates/parameters.ts';
 import { stringifyUnmarked } from '../resources/workflow/marked-numbers.ts';
@@ -92,6 +93,7 @@ export function pastSummary({ workflow, status, facts }: EndedRun): PastSummary 
       schedule: labels[scheduleLabel],
     }),
     ...defined({ title: describeRun({ metadata: workflow.metadata }).title, shape: status.shape }),
+    ...confidentialityOf(workflow),
     state,
     message: truncateText(message, recordLimits.messageCharacters),
     ...defined({ startedAt, duration, run: status.run === run48Of(runUidOf(workflow)) ? undefined : status.run }),
@@ -102,6 +104,10 @@ export function pastSummary({ workflow, status, facts }: EndedRun): PastSummary 
     ...tasksAndQueuesOf(status, facts),
     labels: Object.fromEntries(Object.entries(labels).slice(0, recordLimits.labels)),
   };
+}
+
+function confidentialityOf(workflow: CachedWorkflow): Pick<PastSummary, 'confidential'> {
+  return isConfidential(workflow) ? { confidential: confidentialPartOf(keptSpecOf(workflow)) } : {};
 }
 
 /**

@@ -30,6 +30,7 @@ export const workflowReasons = {
   SpecChanged:
     'The spec was changed after the run started, so the run was stopped. Delete the workflow and recreate it.',
   TemplateNotFound: 'A WorkflowTemplate that the workflow uses does not exist; the workflow waits until it does.',
+  SealKeyMissing: "The operator's key Secret lacks the key that sealed the arguments; the workflow waits for it.",
   WaitingForLimit:
     'Other runs hold all permits of spec.limit. The workflow starts automatically when one is free, and has no ' +
     'tasks until then.',

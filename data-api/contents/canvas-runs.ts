@@ -26,6 +26,7 @@ import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
 import type { CanvasRunGateway, CanvasRunLocation } from './canvas-run-gateway.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
+import { redactCanvasRun } from './redacted-runs.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
 const MAX_PAGE_SIZE = 10_000;
@@ -55,6 +56,7 @@ export class CanvasRuns implements ServedResource<CanvasRun> {
   readonly schema = toOpenApiSchema(canvasRunSchema);
   readonly columns = canvasRunColumns;
   readonly #gateway: Pick<CanvasRunGateway, 'locations' | 'find' | 'newestNameOf'>;
+  readonly redact = redactCanvasRun;
 
   constructor(gateway: Pick<CanvasRunGateway, 'locations' | 'find' | 'newestNameOf'>) {
     this.#gateway = gateway;

@@ -11,6 +11,7 @@ import { deletePastRun, findRunToDelete } from './delete-past-run.ts';
 import type { HistoryDeps } from './history-stores.ts';
 import { findPastRun, findRunOfSource, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
+import { redactPastWorkflow } from './redacted-runs.ts';
 
 /** The maximum page size, which also applies to requests without a limit. */
 const MAX_PAGE_SIZE = 10_000;
@@ -27,6 +28,7 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
   readonly verbs = ['get', 'list', 'delete'] as const;
   readonly schema = toOpenApiSchema(pastWorkflowSchema);
   readonly columns = pastWorkflowColumns;
+  readonly redact = redactPastWorkflow;
   readonly #history: HistoryDeps;
 
   constructor(history: HistoryDeps) {

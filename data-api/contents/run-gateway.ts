@@ -21,6 +21,8 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { readRevision, readSlots, type RunSlotsSnapshot, type RunLocation } from '#io/runs/redis/read-slots.ts';
+import type { SealKeys } from '#io/sealing/seal-keys.ts';
+import { openWorkflow } from '#io/sealing/sealed-workflow.ts';
 import { hasOffloadedCanvas, withOutlinedSpec, planWorkflow } from '#operator/controllers/workflow/workflow-plan.ts';
 import { largeBytesOf } from '#operator/canvas-intake/canvas-workflow.ts';
 import type { HistoryDeps } from './history-stores.ts';
@@ -62,13 +64,16 @@ export class RunGateway {
   readonly #gateway: Pick<QueueGateway, 'connect'>;
   readonly #history: HistoryDeps;
   readonly #canvasRuns: Pick<CanvasRunGateway, 'find' | 'locations'>;
+  readonly #sealKeys: SealKeys;
   readonly #snapshots = new RunSnapshots();
 
   constructor(
     gateway: Pick<QueueGateway, 'connect'>,
     history: HistoryDeps,
     canvasRuns: Pick<CanvasRunGateway, 'find' | 'locations'>,
+    sealKeys: SealKeys,
   ) {
+    this.#sealKeys = sealKeys;
     this.#canvasRuns = canvasRuns;
     this.#client = history.client;
     this.#gateway = gateway;
@@ -88,7 +93,13 @@ export class RunGateway {
     if (served !== undefined) return served;
     const workflow = (await this.findExisting({ namespace, name })) ?? (await this.#findPast({ namespace, name }));
     if (workflow === undefined) return undefined;
-    return this.#readRun(withOutlinedSpec(workflow), known?.identity.uid === runUidOf(workflow) ? known : undefined);
+    return known?.identity.uid === runUidOf(workflow) ? this.#readRun(workflow, known) : this.#readNewRun(workflow);
+  }
+
+  async #readNewRun(workflow: Workflow): Promise<Result<OpenRun, string>> {
+    const opened = await openWorkflow(workflow, this.#sealKeys);
+    if (!opened.ok) return fail(`Workflow ${workflow.metadata.name}: ${opened.error.message}`);
+    return this.#readRun(withOutlinedSpec(opened.value), undefined);
   }
 
   /** A promoted run leaves the CanvasRun store only after its Workflow exists, so the store is read first. */

@@ -45,6 +45,8 @@ export interface ServedResource<Item extends ApiObject = ApiObject> {
   readonly isForPrograms?: boolean;
   readonly schema: OpenApiSchema;
   readonly columns: readonly Column<Item>[];
+  /** The object as callers see it who may not read the values of sent canvases. The same object if it has none. */
+  redact?(item: Item): Item;
   list(selection: Selection): Promise<Page<Item>>;
   /** Undefined if there is no such object. */
   get(ref: ObjectRef): Promise<Item | undefined>;

@@ -17,6 +17,7 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
+import type { SealKeys } from '#io/sealing/seal-keys.ts';
 import {
   describeSignalFailure,
   isAboutToStart,
@@ -52,8 +53,14 @@ export class Signals implements ServedResource<Signal> {
   readonly columns = [];
   readonly #gateway: Pick<QueueGateway, 'mayShow' | 'connect' | 'list'>;
   readonly #runs: Pick<RunGateway, 'findExisting'>;
+  readonly #sealKeys: SealKeys;
 
-  constructor(gateway: Pick<QueueGateway, 'mayShow' | 'connect' | 'list'>, runs: Pick<RunGateway, 'findExisting'>) {
+  constructor(
+    gateway: Pick<QueueGateway, 'mayShow' | 'connect' | 'list'>,
+    runs: Pick<RunGateway, 'findExisting'>,
+    sealKeys: SealKeys,
+  ) {
+    this.#sealKeys = sealKeys;
     this.#gateway = gateway;
     this.#runs = runs;
   }
@@ -72,6 +79,7 @@ export class Signals implements ServedResource<Signal> {
     const reply = await signalWorkflow(workflow, {
       signal,
       sender: { sender: user, groups, verified: true },
+      sealKeys: this.#sealKeys,
       connect: (ref) => this.#gateway.connect(ref),
       taskQueues: () => this.#gateway.list(namespace),
     }).catch((error: unknown) => {

@@ -11,22 +11,29 @@ import type { ApiResponse, ApiRequest } from './respond.ts';
 
 type Item = Awaited<ReturnType<ServedResource['list']>>['items'][number];
 
+/** Removes from objects what the caller may not read. */
+type Redact = (items: readonly Item[]) => Promise<readonly Item[]>;
+
 /** Handles a request for the objects of one kind. The caller must already be authorized. */
 export async function handleResourceRequest(
   request: ApiRequest,
   target: RequestTarget,
   served: ServedResource,
+  redact: Redact,
 ): Promise<ApiResponse> {
   const { verb, namespace, name, subresource } = target;
   if (subresource !== undefined || !served.verbs.includes(verb)) throw notAllowed(target, served);
   if (verb === 'create') return createOne(request, target, served);
-  if (name === undefined) return handleCollection(request, target, served);
+  if (name === undefined) return handleCollection(request, target, served, redact);
   const ref = { namespace: namespace ?? '', name };
   if (verb === 'delete') return deleteOne(request, served, ref);
-  const item = verb === 'patch' ? await patchOne(request, served, ref) : await served.get(ref);
-  if (item === undefined) throw notFound(served, ref);
+  const found = verb === 'patch' ? await patchOne(request, served, ref) : await served.get(ref);
+  if (found === undefined) throw notFound(served, ref);
+  const items = await redact([found]);
   return {
-    body: wantsTable(request) ? tableFor(request, served, { items: [item], metadata: {} }) : sanitized(item, served),
+    body: wantsTable(request)
+      ? tableFor(request, served, { items, metadata: {} })
+      : sanitized(items[0] as Item, served),
   };
 }
 
@@ -38,11 +45,13 @@ async function handleCollection(
   request: ApiRequest,
   target: RequestTarget,
   served: ServedResource,
+  redact: Redact,
 ): Promise<ApiResponse> {
+  const redacted = async (page: Page<Item>): Promise<Page<Item>> => ({ ...page, items: await redact(page.items) });
   const selection = selectionOf(request.url.searchParams, target.namespace);
   if (target.verb !== 'list' && served.removeSelected !== undefined && !isDryRun(request))
-    return listResponse(request, served, await served.removeSelected(selection));
-  const page = (await pageOfNamed(served, selection)) ?? (await served.list(selection));
+    return listResponse(request, served, await redacted(await served.removeSelected(selection)));
+  const page = await redacted((await pageOfNamed(served, selection)) ?? (await served.list(selection)));
   if (target.verb === 'list') return listResponse(request, served, page);
   if (served.removeAll === undefined || target.namespace === undefined) return deleteAll(request, served, page);
   const names = page.items.map(({ metadata }) => metadata.name);

@@ -35,6 +35,8 @@ export interface RespondOptions {
 }
 
 const MAX_BODY_BYTES = 64 * 1024;
+/** A SealRequest has the size of a Workflow. */
+const MAX_SEAL_REQUEST_BYTES = 2 * 1024 * 1024;
 
 /** Handles one request, and responds even if the handler throws. */
 export async function respond(
@@ -76,8 +78,9 @@ function failureOf(error: unknown): ApiFailure {
 }
 
 async function bodyOf(request: IncomingMessage): Promise<string> {
-  const tooLong = (): Error => new ApiFailure('BadRequest', `the request body is larger than ${MAX_BODY_BYTES} bytes`);
-  return (await readBody(request, MAX_BODY_BYTES, tooLong)).toString();
+  const maxBytes = /\/sealrequests(?:\?|$)/.test(request.url ?? '') ? MAX_SEAL_REQUEST_BYTES : MAX_BODY_BYTES;
+  const tooLong = (): Error => new ApiFailure('BadRequest', `the request body is larger than ${maxBytes} bytes`);
+  return (await readBody(request, maxBytes, tooLong)).toString();
 }
 
 /** Keeps only printable ASCII, because headers may contain nothing else. */

@@ -2,7 +2,7 @@
 // to their resource after the caller's RBAC rights have been checked.
 import { dataApiGroup, dataApiGroupVersion, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { KubeClient } from '#io/kube/client.ts';
-import { requireAccess, requirePodLogs } from '../callers/access.ts';
+import { redactForCaller, requireAccess, requirePodLogs } from '../callers/access.ts';
 import type { ServedResource } from '../contents/served-resource.ts';
 import { handleResourceRequest } from './resource-handler.ts';
 import { ApiFailure } from './api-failure.ts';
@@ -33,7 +33,9 @@ export function routerFor(
     }
     await requireAccess(client, caller, target);
     if (resource.showsPodLogs === true) await requirePodLogs(client, caller, target);
-    return handleResourceRequest(request, target, resource);
+    return handleResourceRequest(request, target, resource, (items) =>
+      redactForCaller(client, caller, resource, items),
+    );
   };
 }
 

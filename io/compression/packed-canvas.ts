@@ -11,6 +11,9 @@ import { normalise } from '#core/canvas/normalise.ts';
 import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
 import { decodeCanvasMatchingSpec } from '#core/from-celery/spec/canvas-of-spec.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import { fieldsOf } from '#core/base/json-fields.ts';
+import { withoutValues } from '#core/from-celery/spec/hidden-arguments.ts';
+import { isSealed, sealedFieldOf } from '#core/resources/sealing/sealed-run.ts';
 import { deflate } from './deflate.ts';
 
 const referencePrefix = 'sha256:';
@@ -54,6 +57,19 @@ export function outlinedSpec(spec: unknown): unknown {
   return outline === undefined ? spec : { ...(spec as WorkflowSpec), celeryCanvas: outline };
 }
 
+/** Packs the canvas of a spec without its arguments and headers. Undefined if the spec does not contain its canvas. */
+export function packOutline(spec: unknown): string | undefined {
+  const { celeryCanvas } = fieldsOf(outlinedSpec(spec));
+  const decoded = typeof celeryCanvas === 'string' ? decodeSentCanvas(unpacked(celeryCanvas)) : undefined;
+  return decoded?.ok === true ? packCanvas(withoutValues(decoded.value))?.packed : undefined;
+}
+
+/** The steps and client ids of a sealed spec, which need no key. The canvas must never be executed. */
+export function sealedOutlineOf(spec: unknown): Canvas | undefined {
+  const decoded = decodeSentCanvas(unpacked(sealedFieldOf(spec)?.outline ?? ''));
+  return decoded.ok ? decoded.value : undefined;
+}
+
 export function isReference(celeryCanvas: unknown): boolean {
   return typeof celeryCanvas === 'string' && celeryCanvas.startsWith(referencePrefix);
 }
@@ -65,6 +81,7 @@ export function isReference(celeryCanvas: unknown): boolean {
 export function canvasOfSpec(spec: WorkflowSpec, offloaded?: string): Result<Canvas, string> {
   const { celeryCanvas } = spec;
   if (celeryCanvas === undefined) return ok(normalise(spec));
+  if (isSealed(spec)) return fail('is sealed; kubectl arpeggio resubmit repeats the run, and pull saves it');
   const packed = isReference(celeryCanvas) ? offloaded : celeryCanvas;
   if (packed === undefined || (packed === offloaded && !celeryCanvas.startsWith(referenceTo(packed))))
     return fail(

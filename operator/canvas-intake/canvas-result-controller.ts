@@ -13,6 +13,7 @@ import { knownStatusOf, isTrimmed, type CachedWorkflow } from '#core/resources/t
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';
+import { openIfPossible } from '#io/sealing/sealed-workflow.ts';
 import type { Controller, Requeue } from '../control/controller.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { withOutlinedSpec, planWorkflow } from '../controllers/workflow/workflow-plan.ts';
@@ -188,11 +189,11 @@ export class CanvasResultController implements Controller {
   ): Promise<string | undefined> {
     const status = knownStatusOf(workflow) ?? {};
     if (isLive(workflow))
-      return encodeCanvasProgress(taskId, { status, total: status.total ?? this.#totalOf(workflow) });
+      return encodeCanvasProgress(taskId, { status, total: status.total ?? (await this.#totalOf(workflow)) });
     const ageMs = this.#deps.nowMs() - Date.parse(status.finishedAt ?? '');
     if (isOutcomeTooOld(workflow, this.#deps.nowMs())) return undefined;
     const stored = await this.#resultOf(workflow);
-    const end = encodeCanvasOutcome(taskId, { status, stored });
+    const end = await this.#outcomeOf(workflow, taskId, stored);
     const text = statusOf(end) === 'SUCCESS' ? end : withEndNumber(end, endNumberFor(workflow));
     // A run that has stored its outcome has also stored results under the client ids of its tasks.
     if (
@@ -204,10 +205,16 @@ export class CanvasResultController implements Controller {
     return text;
   }
 
+  /** A sealed result stands in for one that the result store has lost. */
+  async #outcomeOf(workflow: CachedWorkflow, taskId: string, stored: string | undefined): Promise<string> {
+    const opened = stored === undefined ? await openIfPossible(workflow, this.#deps.sealKeys) : workflow;
+    return encodeCanvasOutcome(taskId, { status: knownStatusOf(opened) ?? {}, stored });
+  }
+
   /** The number of tasks of a Workflow whose run has not started. */
-  #totalOf(workflow: CachedWorkflow): number {
+  async #totalOf(workflow: CachedWorkflow): Promise<number> {
     if (isTrimmed(workflow)) return 0;
-    const planned = planWorkflow(withOutlinedSpec(workflow));
+    const planned = planWorkflow(withOutlinedSpec(await openIfPossible(workflow, this.#deps.sealKeys)));
     return planned.ok ? (emptyStatus(workflow, planned.value.plan, this.#deps).total ?? 0) : 0;
   }
 

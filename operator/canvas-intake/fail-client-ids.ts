@@ -10,6 +10,10 @@ import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
 import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { forEachClientId } from '#core/workflow/publish/client-id.ts';
+import type { Plan } from '#core/canvas/plan.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { sealedOutlineOf } from '#io/compression/packed-canvas.ts';
+import { openWorkflow } from '#io/sealing/sealed-workflow.ts';
 import { queuesOf, wireNameOf } from '../observed/task-queues.ts';
 import { queuesWithOwnResults } from '../observed/app-result-backend.ts';
 import {
@@ -22,7 +26,7 @@ import {
 } from '../engine/client-ids/store-final-results.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { planWithOffloadedCanvas } from '../controllers/workflow/plan-offloaded-workflow.ts';
-import { withOutlinedSpec } from '../controllers/workflow/workflow-plan.ts';
+import { sentPlanOf, withOutlinedSpec } from '../controllers/workflow/workflow-plan.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
 import { clientIdsOfMessage, resultExpiryIn, type CanvasRejection } from './read-canvas.ts';
 
@@ -30,7 +34,7 @@ type ExpiringOutcome = Unsuccessful & Pick<ClientIdResult, 'expiry'>;
 
 interface FailIdsContext {
   readonly ports: CanvasPorts;
-  readonly deps: Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'nowMs'>;
+  readonly deps: Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'nowMs' | 'sealKeys'>;
 }
 
 /**
@@ -59,12 +63,9 @@ export async function failClientIdsOfWorkflow(
 ): Promise<void> {
   // A deleted Workflow may be known only in its trimmed form, which lacks the ids.
   if (isTrimmed(workflow)) return;
-  const [planned, stored] = [
-    await planWithOffloadedCanvas(withOutlinedSpec(workflow), context.deps),
-    decodeResultMeta(endText),
-  ];
-  if (!planned.ok || !stored.ok) return;
-  const { plan } = planned.value;
+  const plan = await planWithIds(workflow, context);
+  const stored = decodeResultMeta(endText);
+  if (plan === undefined || !stored.ok) return;
   const status = stored.value.status === 'REVOKED' ? 'REVOKED' : 'FAILURE';
   const end = { status, failure: { exc: stored.value.resultText, traceback: nullText } } as const;
   const [ids, taskQueues] = [new Set<string>(), new Set<string | undefined>()];
@@ -75,6 +76,17 @@ export async function failClientIdsOfWorkflow(
   const all = queuesOf(context.deps.reflectors, context.ports.connection.ref);
   const queues = all.filter(({ metadata }) => taskQueues.has(metadata.name)).map(wireNameOf);
   await failClientIds({ ids: [...ids], queues }, { ...end, expiry: plan.resultExpiry }, context);
+}
+
+/** The outline of a sealed Workflow has the ids even if the key is lost. */
+async function planWithIds(workflow: Workflow, { deps }: FailIdsContext): Promise<Plan | undefined> {
+  const opened = await openWorkflow(workflow, deps.sealKeys);
+  if (!opened.ok) {
+    const outline = opened.error.reason === 'SealKeyMissing' ? sealedOutlineOf(workflow.spec) : undefined;
+    return outline && sentPlanOf(workflow, outline);
+  }
+  const planned = await planWithOffloadedCanvas(withOutlinedSpec(opened.value), deps);
+  return planned.ok ? planned.value.plan : undefined;
 }
 
 async function failClientIds(

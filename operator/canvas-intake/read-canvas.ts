@@ -218,12 +218,14 @@ function translateMessage(
 
 /** Returns the spec with the packed canvas embedded, or with a reference to it if it is offloaded. */
 function embedCanvas({ canvas, translation: { spec } }: Extract<CanvasVerdict, { verdict: 'Run' }>) {
-  const remainingBytes = limits.specBytes - Buffer.byteLength(stringifyJson(spec));
-  if (remainingBytes < 0) return objectTooLargeFailure;
+  const specBytes = Buffer.byteLength(stringifyJson(spec));
+  if (specBytes > limits.specBytes) return objectTooLargeFailure;
   const stored = packCanvas(canvas);
   if (stored === undefined) return tooLongFailure;
   const { packed, bytes } = stored;
-  const [isTooLarge, hides] = [packed.length > remainingBytes, [canvas.root, ...canvas.finally].some(hidesArguments)];
+  // Sealing compresses both once more, and keeps a redacted spec beside them. These factors are upper bounds.
+  const isTooLarge = specBytes * 1.5 + packed.length * 1.03 > limits.specBytes;
+  const hides = [canvas.root, ...canvas.finally].some(hidesArguments);
   if (!isTooLarge && !hides) return { spec: { ...spec, celeryCanvas: packed }, bytes };
   const offloadedCanvas = hides ? salted(packed) : packed;
   const outline = isTooLarge ? undefined : packCanvas({ ...canvas, ...redactHiddenSteps(canvas) })?.packed;

@@ -11,8 +11,8 @@ import { limitOf } from '#core/workflow/admission/limit-queue.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
-import { createObject, readObject } from '#io/kube/verbs.ts';
-import { recordCanvasWarnings } from '../canvas-runs/promotion-steps.ts';
+import { readObject } from '#io/kube/verbs.ts';
+import { createSealedWorkflow, recordCanvasWarnings } from '../canvas-runs/promotion-steps.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { readTemplates } from '../controllers/workflow-template/read-template.ts';
 import type { CanvasPorts } from './canvas-ports.ts';
@@ -178,10 +178,10 @@ async function storeFromTemplate(reading: Accepted, call: TemplateCall, context:
 async function createWorkflow(reading: Accepted, context: StoreContext): Promise<NamedResult> {
   const { wanted, warnings } = reading;
   const { deps, createAttempts } = context.intake;
-  const { client, reflectors } = deps;
+  const { reflectors } = deps;
   createAttempts.add(keyOf(wanted));
   try {
-    const created = await createObject<Workflow>(client, resources.workflows, wanted);
+    const created = await createSealedWorkflow(wanted, deps);
     reflectors.workflows.expected.add(created);
     recordCanvasWarnings({ resource: resources.workflows, regarding: created }, warnings, deps);
     return undefined;

@@ -38,7 +38,7 @@ export interface SignalContext {
   readonly ports: CanvasPorts;
   readonly deps: Pick<
     ControllerDeps,
-    'canvasRuns' | 'client' | 'connections' | 'events' | 'log' | 'nowMs' | 'reflectors'
+    'canvasRuns' | 'client' | 'connections' | 'events' | 'log' | 'nowMs' | 'sealKeys' | 'reflectors'
   >;
 }
 
@@ -96,6 +96,7 @@ async function deliver(
     const reply = await signalWorkflow(workflow, {
       signal,
       sender: { sender, groups: [], verified: false },
+      sealKeys: deps.sealKeys,
       connect: (ref) => {
         connection = ref.name;
         return Promise.resolve(openConnectionOf(ref, context));

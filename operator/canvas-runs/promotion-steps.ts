@@ -14,11 +14,17 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/patch-status.ts';
 import { createObject, readObject } from '#io/kube/verbs.ts';
+import type { KubeObject } from '#io/kube/object.ts';
+import type { SealKeys } from '#io/sealing/seal-keys.ts';
+import { sealResult, sealWorkflow } from '#io/sealing/sealed-workflow.ts';
 import { WorkflowEvents } from '../controllers/workflow/workflow-events.ts';
+import type { Partition } from '../partitions/partition.ts';
 
 export interface PromotionDeps {
   readonly client: KubeClient;
   readonly events: Pick<EventRecorder, 'recordEvent'>;
+  readonly sealKeys: SealKeys;
+  readonly partition: Pick<Partition, 'hasOlderPeer'>;
 }
 
 export type WorkflowCreation =
@@ -27,19 +33,28 @@ export type WorkflowCreation =
   | { readonly is: 'Refused'; readonly why: string }
   | { readonly is: 'NamespaceGone' };
 
+/**
+ * Creates the Workflow of a sent canvas in sealed form. An operator of 0.9.0 would end that as `Invalid`, so nothing is
+ * sealed while one shares the Lease. Throws `KubeError` and `SealKeyUnavailable`.
+ */
+export async function createSealedWorkflow(wanted: KubeObject, deps: PromotionDeps): Promise<Workflow> {
+  const manifest = deps.partition.hasOlderPeer?.() === true ? wanted : await sealWorkflow(wanted, deps.sealKeys);
+  return createObject<Workflow>(deps.client, resources.workflows, manifest);
+}
+
 /** Creates the Workflow of a run, or finds the one that an earlier attempt created. Throws `KubeError`. */
-export async function createWorkflowForRun(run: StoredCanvasRun, { client }: PromotionDeps): Promise<WorkflowCreation> {
+export async function createWorkflowForRun(run: StoredCanvasRun, deps: PromotionDeps): Promise<WorkflowCreation> {
   const { apiVersion, kind, spec, objectless } = run;
   const { name, namespace, uid, labels = {} } = run.metadata;
   const annotations = { ...run.metadata.annotations, [promotedRunAnnotation]: `${objectless.connection}/${uid}` };
   const manifest = { apiVersion, kind, metadata: { name, namespace, labels, annotations }, spec };
   try {
-    return { is: 'Made', workflow: await createObject<Workflow>(client, resources.workflows, manifest) };
+    return { is: 'Made', workflow: await createSealedWorkflow(manifest, deps) };
   } catch (error) {
     if (!isKubeError(error) || error.retryable) throw error;
     if (error.isNamespaceGoing || error.code === 'NotFound') return { is: 'NamespaceGone' };
     // The API server reports an exceeded quota before a name conflict, so the Workflow may exist despite the error.
-    const found = await readObject<Workflow>(client, resources.workflows, { namespace, name });
+    const found = await readObject<Workflow>(deps.client, resources.workflows, { namespace, name });
     if (found !== undefined && promotionOriginOf(found)?.uid === uid) return { is: 'Made', workflow: found };
     return { is: 'Refused', why: error.message };
   }
@@ -50,7 +65,7 @@ export async function transferRunTo(workflow: Workflow, run: StoredCanvasRun, de
   const runUid = run.metadata.uid;
   if (workflow.status?.runUid === runUid) return;
   const status = { ...statusAtFirstGeneration(run), runUid };
-  await patchStatus(deps.client, resources.workflows, workflow, status);
+  await patchStatus(deps.client, resources.workflows, workflow, await sealResult(workflow, status, deps.sealKeys));
   recordCanvasWarnings({ resource: resources.workflows, regarding: workflow }, run.objectless.notes, deps);
   new WorkflowEvents(deps.events).recordChange(workflow, status);
 }
@@ -59,7 +74,7 @@ export async function transferRunTo(workflow: Workflow, run: StoredCanvasRun, de
 export function recordCanvasWarnings(
   at: Pick<KubeEventInput, 'resource' | 'regarding'>,
   warnings: readonly string[],
-  { events }: PromotionDeps,
+  { events }: Pick<PromotionDeps, 'events'>,
 ): void {
   for (const warning of warnings)
     events.recordEvent({

@@ -9,6 +9,7 @@ import type { Telemetry } from '#core/telemetry/telemetry.ts';
 import type { PublishedDiagnoses } from '#core/why/backlog/diagnoses-in-status.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
+import type { SealKeys } from '#io/sealing/seal-keys.ts';
 import type { Verdict } from '../conditions/condition-list.ts';
 import type { Config } from '../config.ts';
 import type { ConnectionFindings } from '../connections/connection-findings.ts';
@@ -85,6 +86,7 @@ export interface ControllerDeps {
   readonly unreadGpuUse?: Pick<UnreadGpuUse, 'take'>;
   /** The live CanvasRuns: runs that have no Workflow object. */
   readonly canvasRuns: CanvasRunRegistry;
+  readonly sealKeys: SealKeys;
   readonly ports: TermPorts;
   readonly events: EventRecorder;
   readonly log: Log;

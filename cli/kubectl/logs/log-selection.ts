@@ -6,7 +6,7 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { positionsInSpec } from '#core/canvas/spec-positions.ts';
 import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
 import { forEachClientId } from '#core/workflow/publish/client-id.ts';
-import { canvasOfSpec, outlinedSpec } from '#io/compression/packed-canvas.ts';
+import { canvasOfSpec, outlinedSpec, sealedOutlineOf } from '#io/compression/packed-canvas.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';
 import { isSet, type Invocation } from '../invocation.ts';
@@ -133,10 +133,10 @@ function isStatusComplete({ status = {} }: Workflow, step: string | undefined, o
 export function stepsByClientId({ spec, metadata }: Workflow): Map<string, number> {
   const steps = new Map<string, number>();
   const parsed = fieldsOf(spec)['celeryCanvas'] === undefined ? undefined : parseWorkflowSpec(outlinedSpec(spec));
-  const canvas = parsed?.ok === true ? canvasOfSpec(parsed.value) : undefined;
+  const plain = parsed?.ok === true ? canvasOfSpec(parsed.value) : undefined;
+  const canvas = plain?.ok === true ? plain.value : sealedOutlineOf(spec);
   // A copy of the Workflow runs without the client's ids.
-  if (canvas?.ok !== true || canvas.value.sent?.id !== metadata.annotations?.['arpeggio.dev/celery-task-id'])
-    return steps;
-  forEachClientId(planOf(canvas.value), (id, { index }) => steps.set(id, index));
+  if (canvas === undefined || canvas.sent?.id !== metadata.annotations?.['arpeggio.dev/celery-task-id']) return steps;
+  forEachClientId(planOf(canvas), (id, { index }) => steps.set(id, index));
   return steps;
 }

@@ -28,6 +28,7 @@ import { lookUpOneTask } from '../tasks/why-waiting.ts';
 import type { Run } from './canvas-runs.ts';
 import { renderRunView, formatRunDuration } from './run-view.ts';
 import { reportNoRuns, searchRuns, showShapes } from './search-runs.ts';
+import { unsealIfPossible } from './sealed-runs.ts';
 
 /**
  * The `kubectl arpeggio get` command: shows each named run as a tree, or a table of all runs with what they wait for.
@@ -45,7 +46,8 @@ export async function getRuns(call: Invocation): Promise<number> {
 export async function showTrees(call: Invocation): Promise<number> {
   const objects: ShownRun[] = [];
   for (const name of call.words.length === 0 ? ['@latest'] : call.words) objects.push(await findRunOrJob(call, name));
-  if (printObjects(call, resourceOf(objects), { objects, isOne: objects.length === 1 }))
+  const printed = await Promise.all(objects.map((each) => forOutputFormat(call, each)));
+  if (printObjects(call, resourceOf(objects), { objects: printed, isOne: objects.length === 1 }))
     return pluginExitCodes.Succeeded;
   const { style, isLive } = call.terminal;
   const maxLines = isLive && outputFormatOf(call) !== 'wide' ? call.terminal.size().rows - 2 : Number.POSITIVE_INFINITY;
@@ -64,6 +66,12 @@ export async function showTrees(call: Invocation): Promise<number> {
 type ShownRun = Job | PastRun | (Workflow & KubeObject);
 
 const isJob = (object: ShownRun): object is Job => object.kind === 'CeleryJob';
+
+/** A tree shows no values, so a sealed run is opened only for a format such as YAML. */
+async function forOutputFormat(call: Invocation, run: ShownRun): Promise<ShownRun> {
+  const isTree = (outputFormatOf(call) ?? 'wide') === 'wide';
+  return isTree || isJob(run) || isPastRun(run) ? run : unsealIfPossible(call.cluster, run);
+}
 
 function resourceOf(objects: readonly ShownRun[]): Resource {
   if (objects.every(isJob)) return dataResources.celeryJobs;

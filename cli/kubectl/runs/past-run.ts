@@ -11,6 +11,7 @@ import { describeStoredRun, titleAnnotationOf } from '#core/resources/workflow/r
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluginCommand } from '#core/why/suggested-commands.ts';
 import type { Why } from '#core/why/why.ts';
+import { isSealed, needsEditRole } from '#core/resources/sealing/sealed-run.ts';
 import { isReference } from '#io/compression/packed-canvas.ts';
 import { Unusable } from '../../exit-code.ts';
 import { markOf } from '../../show/shown-state.ts';
@@ -35,6 +36,7 @@ export function printPastRun(call: Invocation, run: PastRun): void {
     Parameters: [...parameters, ...omitted].join(' ') || undefined,
     Images: images.map(({ pool, image }) => `${image} (pool ${pool})`).join(', ') || undefined,
     Result: exactResultOf(run),
+    'Not shown': run.redacted === true ? needsEditRole : undefined,
   });
   const columns = [
     { title: 'STEP', of: ({ name, task, path }: (typeof steps)[number]) => name ?? task ?? path },
@@ -74,17 +76,20 @@ export async function resultOfPastRun(call: Invocation, run: PastRun, step: stri
     throw new Unusable(`${name} has no result: it is ${state}; ${pluginCommand('why', metadata)}`);
   call.terminal.err(`${name} is a past run, which ended at ${finishedAt}\n`);
   if (run.result !== undefined) return parsedResultOf(run);
+  if (run.redacted === true) throw new Unusable(`the result of ${name} is not shown, because ${needsEditRole}`);
   const stored = resultTaskId === undefined ? undefined : await readResult(call.cluster, namespace, resultTaskId);
   if (stored?.state === 'Found') return stored.value;
   if (stored?.state === 'TooLong')
     throw new Unusable(
       `the result of ${name} is too long to be shown; read task ${resultTaskId} with Celery's AsyncResult`,
     );
-  const reason =
-    run.omitsValues === true
-      ? "the chart's history.keepValues was false"
-      : 'a past run has a result only if its status showed one, and only from Arpeggio 0.9.0 on';
-  throw new Unusable(`the result of ${name} was not kept: ${reason}`);
+  throw new Unusable(`the result of ${name} was not kept: ${whyResultIsAbsent(run)}`);
+}
+
+function whyResultIsAbsent({ omitsValues }: PastRun): string {
+  return omitsValues === true
+    ? "the chart's history.keepValues was false"
+    : 'a past run has a result only if its status showed one, and only from Arpeggio 0.9.0 on';
 }
 
 /** The Workflow from which a past run is resubmitted. Throws `Unusable` if its spec was not kept whole. */
@@ -102,7 +107,9 @@ export function workflowOfPastRun(run: PastRun): Pick<Workflow, 'metadata' | 'sp
   return { metadata: metadata as Workflow['metadata'], spec: run.spec };
 }
 
-function resubmitObstacleOf({ spec, template, state, metadata }: PastRun): string | undefined {
+function resubmitObstacleOf({ spec, template, state, metadata, redacted }: PastRun): string | undefined {
+  if (redacted === true) return needsEditRole;
+  if (isSealed(spec)) return 'it ended while the key of its arguments was missing; send the canvas again';
   if (isReference(fieldsOf(spec)['celeryCanvas']))
     return 'its canvas had hidden arguments or was very large, and only an outline was kept; send the canvas again';
   if (spec !== undefined) return undefined;

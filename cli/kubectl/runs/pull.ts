@@ -14,12 +14,13 @@ import { findWorkflow } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { taskPages, type WorkflowTask } from './read-run.ts';
 import { readResult } from './stored-result.ts';
+import { unsealRun } from './sealed-runs.ts';
 
 /** Each result takes one request, so more would take minutes. */
 const maxResults = 5_000;
 
 export async function pullRun(call: Invocation): Promise<number> {
-  const workflow = await findWorkflow(call, call.words[0] ?? '@latest');
+  const workflow = await unsealRun(call.cluster, await findWorkflow(call, call.words[0] ?? '@latest'));
   const { name, labels } = workflow.metadata;
   const spec = Object.fromEntries(
     Object.entries(fieldsOf(workflow.spec)).filter(([key]) => !mutableSpecKeys.includes(key)),

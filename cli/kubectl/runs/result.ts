@@ -20,6 +20,7 @@ import { hasEnded } from './follow-run.ts';
 import type { WorkflowTask } from './read-run.ts';
 import { matchesStep, belongsToRow, noSuchStep, stepTasks } from './step-tasks.ts';
 import { readResult } from './stored-result.ts';
+import { unsealIfPossible } from './sealed-runs.ts';
 
 /** Limited because each result takes one request. */
 const maxResults = 5_000;
@@ -39,7 +40,8 @@ export async function showResult(call: Invocation): Promise<number> {
   return pluginExitCodes.Succeeded;
 }
 
-async function resultOfRun(call: Invocation, workflow: Workflow): Promise<unknown> {
+async function resultOfRun(call: Invocation, run: Workflow): Promise<unknown> {
+  const workflow = run.status?.result === undefined ? await unsealIfPossible(call.cluster, run) : run;
   const { metadata, status = {} } = workflow;
   const { name, namespace } = metadata;
   if (!hasEnded(workflow))

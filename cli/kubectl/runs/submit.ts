@@ -16,6 +16,7 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import { manualRunOf } from '#core/schedules/manual-run.ts';
 import { pluralize } from '#core/why/why.ts';
+import { isConfidential, isConfidentialPastRun } from '#core/resources/sealing/sealed-run.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
@@ -29,6 +30,7 @@ import { isPastRun, pastRunOf } from './find-past-run.ts';
 import { workflowOfPastRun } from './past-run.ts';
 import { hasWaitFlag, waitAsRequested } from './wait-flags.ts';
 import { parameterArguments, specWithParameters, parseTemplateName } from './template-runs.ts';
+import { sealDraft, unsealRun } from './sealed-runs.ts';
 
 interface WorkflowDraft {
   readonly metadata: Readonly<Record<string, unknown>> & { readonly name?: string };
@@ -137,14 +139,16 @@ function onlyFile(call: Invocation): string {
 
 /**
  * Runs `resubmit`: creates a new Workflow that repeats an earlier one from the start. If it uses a template, the
- * template is read again.
+ * template is read again. The copy of a run that an app sent is sealed like the original.
  */
 export async function resubmitRun(call: Invocation): Promise<number> {
   const run = await findWorkflow(call, singleArgument(call, 'the name of a Workflow')).catch(pastRunOf);
-  const workflow = isPastRun(run) ? workflowOfPastRun(run) : run;
+  const workflow = isPastRun(run) ? workflowOfPastRun(run) : await unsealRun(call.cluster, run);
   const { metadata, spec } = copyOfRun(workflow, textOption(call, 'name'));
   const again = { spec, namespace: metadata.namespace, title: `Workflow ${workflow.metadata.name}` };
-  return submitDraft(call, { metadata, spec: await specWithParameters(call, again) });
+  const draft = { metadata, spec: await specWithParameters(call, again) };
+  const mustSeal = isPastRun(run) ? isConfidentialPastRun(run) : isConfidential(run);
+  return submitDraft(call, mustSeal ? await sealDraft(call.cluster, metadata.namespace, draft) : draft);
 }
 
 async function submitDraft(call: Invocation, given: WorkflowDraft): Promise<number> {

@@ -1,8 +1,8 @@
 // Redacts the arguments that a Celery client hid with `argsrepr` or `kwargsrepr`, so that they do not appear in the
-// Workflow spec that displays a sent canvas.
+// Workflow spec that displays a sent canvas. Also drops all values of a canvas, for the outline in a sealed spec.
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
-import type { Element, MapElement, Steps, TaskElement } from '#core/canvas/element.ts';
+import type { Canvas, Element, MapElement, Steps, TaskElement } from '#core/canvas/element.ts';
 import { tasksIn, withChildren } from '#core/canvas/traverse-elements.ts';
 import type { SentMessage } from '#core/canvas/sent-options.ts';
 import { reprHeaders, type ReprHeader } from '#core/celery/headers/client-headers.ts';
@@ -30,6 +30,23 @@ export function redactHiddenArguments(root: Element): Element {
 /** Like `redactHiddenArguments`, but also for the tasks of `finally`. */
 export function redactHiddenSteps({ root, finally: last }: Steps): Steps {
   return { root: redactHiddenArguments(root), finally: last.map(redactTask) };
+}
+
+/** Keeps the steps of a canvas and the ids that its client chose, and drops every argument and header. */
+export function withoutValues({ root, finally: last, sent }: Canvas): Canvas {
+  return { root: dropValues(root), finally: last.map(dropTaskValues), ...defined({ sent: sent && { id: sent.id } }) };
+}
+
+function dropValues(element: Element): Element {
+  if (element.kind === 'Task') return withChildren(dropTaskValues(element), dropValues);
+  if (element.kind !== 'Map' || element.over.from !== 'List') return withChildren(element, dropValues);
+  const over = { ...element.over, items: element.over.items.map(() => hiddenList) };
+  return withChildren({ ...element, over }, dropValues);
+}
+
+function dropTaskValues({ sent, byMember, ...task }: TaskElement): TaskElement {
+  const ids = defined({ sent: sent && defined({ id: sent.id }), byMember: byMember?.ids && { ids: byMember.ids } });
+  return { ...task, args: [], kwargs: hiddenKwargs, ...ids };
 }
 
 function redact(element: Element): Element {

@@ -67,6 +67,14 @@ export const pastWorkflowSchema = z
       .exactOptional(),
     result: anyJson().describe('The final result, if status.result of the Workflow showed it.').exactOptional(),
     resultJson: text('The exact result as JSON text, as in status.resultJson of the Workflow.').exactOptional(),
+    confidential: z
+      .enum(['Arguments', 'ArgumentsAndResult'])
+      .describe('For a run that an app sent: what only those see who may get unsealedworkflows.')
+      .exactOptional(),
+    redacted: z
+      .boolean()
+      .describe('True if confidential values are left out, because you may not get unsealedworkflows.')
+      .exactOptional(),
     omitsValues: z
       .boolean()
       .describe("True if the chart's history.keepValues was false, so that parameters, images and result are absent.")

@@ -178,6 +178,11 @@ export const workflowStatusSchema = z
       .describe(
         'The exact result as JSON text. Set only if result cannot hold one of its numbers, such as 2.0 or NaN.',
       ),
+    sealedResult: z
+      .string()
+      .max(16 * limits.shownResultBytes)
+      .exactOptional()
+      .describe('The encrypted result of a run that an app sent. kubectl arpeggio result prints it.'),
     resultTaskId: taskId()
       .exactOptional()
       .describe("The Celery task id of the final result. Pass it to Celery's AsyncResult."),

@@ -105,7 +105,7 @@ export const runFields = {
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.',
+      'Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true, but the result of a run that an app sent is sealed unless this is set.',
     ),
   errbackException: z
     .enum(['ChordError', 'Original'], 'must be ChordError or Original')
@@ -119,9 +119,8 @@ export const runFields = {
     .max(1_500_000, 'is longer than 1500000 characters')
     .exactOptional()
     .describe(
-      'The canvas that a Celery client sent, compressed. The operator writes it. Tasks get their arguments, ' +
-        'ids and headers from it; the other fields are only for display. If you copy the Workflow and edit its ' +
-        'tasks, remove this field.',
+      'The canvas that a Celery client sent, which the operator encrypts. Tasks get their arguments, ids and ' +
+        'headers from it; the other fields are only for display. To repeat the run, use kubectl arpeggio resubmit.',
     ),
   template: usedTemplateSchema
     .exactOptional()

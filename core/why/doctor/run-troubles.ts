@@ -42,6 +42,7 @@ export function queuesBlocking(status: WorkflowStatus): readonly string[] | unde
 /** In these states a run waits for a person. */
 const waitingStates: ReadonlySet<string> = new Set<WorkflowReason>([
   'TemplateNotFound',
+  'SealKeyMissing',
   'NoQueue',
   'RouteConflict',
   'QueuesWithDifferentResults',

@@ -13,6 +13,7 @@ const configurationReasons: ReadonlySet<WorkflowReason> = new Set([
   'NoQueue',
   'RouteConflict',
   'TemplateNotFound',
+  'SealKeyMissing',
   'WaitingForRelease',
 ]);
 

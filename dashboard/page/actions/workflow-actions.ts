@@ -7,12 +7,14 @@ import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/suggested-co
 import { retryPatchOf } from '#core/why/runs/next-round.ts';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
+import { isConfidential } from '#core/resources/sealing/sealed-run.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { pageHref } from '../address/routes.ts';
 import { Problem } from '../connection/problem.ts';
 import { arpeggioPath, createWorkflow, dataPath, patch } from '../connection/request.ts';
 import { hasEnded } from '../text/state-styles.ts';
 import { readRun } from '../workflow/canvas-runs.ts';
+import { sealManifest, unsealRun } from '../workflow/sealed-runs.ts';
 import type { Action } from './action.ts';
 
 interface ControlFields {
@@ -110,8 +112,10 @@ function resubmitAction(workflow: Workflow): Action {
 }
 
 /** Resolves to the name of the new Workflow. */
-function createCopy(workflow: Workflow): Promise<string> {
-  return createWorkflow(workflow.metadata.namespace, { apiVersion, kind: 'Workflow', ...copyOfRun(workflow) });
+async function createCopy(workflow: Workflow): Promise<string> {
+  const copy = copyOfRun(await unsealRun(workflow));
+  const manifest = isConfidential(workflow) ? await sealManifest(copy) : copy;
+  return createWorkflow(workflow.metadata.namespace, { apiVersion, kind: 'Workflow', ...manifest });
 }
 
 function controlActionsOf(workflow: Workflow): readonly Action[] {

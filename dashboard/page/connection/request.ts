@@ -100,12 +100,14 @@ export async function patch(path: string, change: unknown): Promise<void> {
 
 /** Resolves to the name of the new Workflow. */
 export async function createWorkflow(namespace: string, workflow: object): Promise<string> {
-  const response = await request(listPath('workflows', namespace), {
-    method: 'POST',
-    headers: { 'content-type': 'application/json' },
-    body: JSON.stringify(workflow),
-  });
-  return ((await response.json()) as { metadata: { name: string } }).metadata.name;
+  return (await postLosslessJson<{ metadata: { name: string } }>(listPath('workflows', namespace), workflow)).metadata
+    .name;
+}
+
+export async function postLosslessJson<Value>(path: string, object: object): Promise<Value> {
+  const headers = { 'content-type': 'application/json' };
+  const response = await request(path, { method: 'POST', headers, body: JSON.stringify(object) });
+  return parseLosslessJson(await response.text()) as Value;
 }
 
 const encode = encodeURIComponent;

@@ -3,6 +3,7 @@
 import { exactResultOf } from '#core/resources/workflow/exact-result.ts';
 import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import { describeStoredRun, headingOf } from '#core/resources/workflow/run-title.ts';
+import { needsEditRole } from '#core/resources/sealing/sealed-run.ts';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import { dataPath, readLosslessJson } from '../connection/request.ts';
 import { useRemote } from '../connection/use-remote.ts';
@@ -86,6 +87,7 @@ function RunValues({ run }: { readonly run: PastRun }) {
         ['Parameters', json(run.parameters && stringifyUnmarked(run.parameters))],
         ['Too long to keep', run.omittedParameters?.join(', ')],
         ['Result', json(exactResultOf(run))],
+        ['Not shown', run.redacted === true ? needsEditRole : undefined],
       ]}
     />
   );

@@ -16,6 +16,7 @@ import { RunTabs } from '../workflow/run-tabs.tsx';
 import { RunSignals } from '../workflow/signals/run-signals.tsx';
 import { WorkflowHeader } from '../workflow/workflow-header.tsx';
 import { StepPositions } from '../workflow/step-position.tsx';
+import { useUnsealedRun } from '../workflow/sealed-runs.ts';
 
 /**
  * The polling interval of a running Workflow. A change of its row in the live list also reloads it, but steps can
@@ -57,10 +58,14 @@ export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> })
           steps={steps}
           isBrief={route.query['view'] !== undefined || state === 'Succeeded'}
         />
-        <RunTabs route={route} workflow={workflow} />
+        <UnsealedRunTabs route={route} workflow={workflow} />
       </section>
     </StepPositions>
   );
+}
+
+function UnsealedRunTabs({ route, workflow }: Parameters<typeof RunTabs>[0]) {
+  return <RunTabs route={route} workflow={useUnsealedRun(workflow)} />;
 }
 
 function refreshMsOf(row: WorkflowRow | undefined, nowMs: number): number | undefined {

@@ -4,9 +4,9 @@ import type { TaskResultFields } from '#core/resources/queue-contents/task-resul
 
 /** Explains what the `view` role may see. The manual contains the same sentences. */
 export const viewRoleExplanation =
-  'Reading stored results and tracebacks requires the ClusterRole "edit". With "view", you can read the spec ' +
-  'of a Workflow with its arguments, the small result and the errors in its status, and the logs of pods, ' +
-  'where Celery also writes results.';
+  'Reading stored results, tracebacks and the values that an app sent requires the ClusterRole "edit". With ' +
+  '"view", you can read errors, the arguments and small result of a Workflow that somebody applied, and the logs ' +
+  'of pods, where Celery also writes results.';
 
 const unfinishedStates: ReadonlySet<string | undefined> = new Set([
   'Waiting',

@@ -6,6 +6,7 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { exactResultOf } from '#core/resources/workflow/exact-result.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { pluralOfRun } from '#core/why/suggested-commands.ts';
+import { isSealed } from '#core/resources/sealing/sealed-run.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import type { Detail } from '../parts/detail-list.tsx';
 import { viewRoleExplanation } from '../text/result-labels.ts';
@@ -13,11 +14,11 @@ import { specPartAt, specToYaml } from './spec-text.ts';
 
 const MAX_ARGUMENT_LENGTH = 500;
 
-/** Shows the spec, and the result if status has one. Any user who may read the run may see both. */
+/** Shows the spec, and the result if status has one. */
 export function SpecView({ workflow }: { readonly workflow: Workflow }) {
   const { metadata, spec, status } = workflow;
   const { name, namespace, uid, generation } = metadata;
-  const text = useMemo(() => specToYaml(spec), [uid, generation]);
+  const text = useMemo(() => specToYaml(spec), [uid, generation, isSealed(spec)]);
   return (
     <div className="spec">
       <pre tabIndex={0} aria-label="Spec">

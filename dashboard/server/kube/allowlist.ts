@@ -72,7 +72,7 @@ const rules: readonly Rule[] = [
   },
   {
     methods: ['POST'],
-    path: pathPattern(`/apis/${dataApiGroupVersion}/namespaces/${segment}/signals`),
+    path: pathPattern(`/apis/${dataApiGroupVersion}/namespaces/${segment}/(?:signals|sealrequests)`),
     parameters: [],
   },
   {

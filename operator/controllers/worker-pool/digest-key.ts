@@ -1,16 +1,12 @@
 // Provides the key for the digests of connection Secrets. Anyone who may read Deployments sees those digests, and
 // without the key cannot test a password against them. The chart creates an empty Secret, and the operator fills it.
-import { randomBytes } from 'node:crypto';
-import { fieldManager } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import type { KubeObject } from '#io/kube/object.ts';
-import { objectPath, resources } from '#io/kube/resource.ts';
+import { ensureKey, readKeySecret, type KeySecret } from '#io/sealing/key-secret.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
 const retryAfterMs = 60_000;
 
 type Deps = Pick<ControllerDeps, 'client' | 'config' | 'log' | 'nowMs'>;
-type Secret = KubeObject & { readonly data?: { readonly key?: string } };
 
 export class DigestKey {
   readonly #deps: Deps;
@@ -34,16 +30,10 @@ export class DigestKey {
     const { client, config, log, nowMs } = this.#deps;
     if (config.keySecret === undefined) return undefined;
     const name = { namespace: config.namespace, name: config.keySecret };
-    const path = objectPath(resources.secrets, name);
-    let secret: Secret | undefined;
+    let secret: KeySecret | undefined;
     try {
-      secret = JSON.parse(await client.call({ method: 'GET', path })) as Secret;
-      if (secret.data?.key) return secret.data.key;
-      const [{ resourceVersion }, key] = [secret.metadata, randomBytes(32).toString('base64')];
-      const body = JSON.stringify({ metadata: { resourceVersion }, data: { key } });
-      const contentType = 'application/merge-patch+json';
-      await client.call({ method: 'PATCH', path, query: { fieldManager }, contentType, body });
-      return key;
+      secret = await readKeySecret(client, name);
+      return await ensureKey(client, secret);
     } catch (error) {
       // An admission webhook that is down fails the write, and must not stop pools from scaling.
       const isWriteFailed = secret !== undefined && isKubeError(error, 'ServerFailed');

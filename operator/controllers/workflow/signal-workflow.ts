@@ -16,6 +16,8 @@ import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
+import type { SealKeys } from '#io/sealing/seal-keys.ts';
+import { openWorkflow } from '#io/sealing/sealed-workflow.ts';
 import type { ConnectionRef, OpenConnection } from '../../connections/connection-state.ts';
 import { runOwnerOf } from '../../engine/registry/retention-on-redis.ts';
 import { planWorkflow, withOutlinedSpec, type PlannedWorkflow } from './workflow-plan.ts';
@@ -24,6 +26,7 @@ import { NamespaceRoutes } from './workflow-router.ts';
 export interface SignalDelivery {
   readonly signal: ParsedSignal;
   readonly sender: SignalSender;
+  readonly sealKeys: SealKeys;
   readonly connect: (ref: ConnectionRef) => Promise<Result<OpenConnection, string>>;
   /** Lists the TaskQueues of the run's namespace, which determine the home of a run that has not started. */
   readonly taskQueues: () => Promise<readonly TaskQueue[]>;
@@ -48,7 +51,9 @@ export async function signalWorkflow(workflow: Workflow, delivery: SignalDeliver
   if (![undefined, runUidOf(workflow), uid].includes(delivery.signal.uid))
     return { ok: false, refusal: 'Conflict', message: `${name} was deleted and created again; check the new run` };
   if (awaitsTemplates(workflow.spec)) return withoutState(workflow, missingTemplates(workflow));
-  const planned = planWorkflow(withOutlinedSpec(workflow));
+  const opened = await openWorkflow(workflow, delivery.sealKeys);
+  if (!opened.ok) return { ok: false, refusal: 'Conflict', message: `${name}: ${opened.error.message}` };
+  const planned = planWorkflow(withOutlinedSpec(opened.value));
   if (!planned.ok) return withoutState(workflow);
   const home = await homeOf(workflow, planned.value, delivery);
   if (home.connection === undefined) return withoutState(workflow, home.missingQueue);

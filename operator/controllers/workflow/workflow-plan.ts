@@ -13,6 +13,7 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.t
 import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { frozenSpecText } from '#core/workflow/publish/digest.ts';
 import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
+import { traceHeadersOf, type TraceHeaders } from '#core/telemetry/trace.ts';
 import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { resultExpiryOf, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
 import { callerOf } from '../../canvas-intake/template-caller.ts';
@@ -22,6 +23,8 @@ export interface PlannedWorkflow {
   readonly plan: Plan;
   readonly digest: string;
   readonly spec: WorkflowSpec;
+  /** The trace headers in its annotations, most of which a sealed Workflow shows only when it is opened. */
+  readonly trace: TraceHeaders;
   /** Undefined for a Workflow without tasks. */
   readonly outline: RunOutline | undefined;
 }
@@ -60,6 +63,7 @@ export function planWorkflow(workflow: Workflow, offloaded?: string): Result<Pla
     plan,
     digest: digestOf(workflow),
     spec: parsed.value,
+    trace: traceHeadersOf((_header, annotation) => workflow.metadata.annotations?.[annotation]),
     outline: outlineOf(plan, parsed.value.defaultQueue),
   });
 }

@@ -28,6 +28,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import { patchStatus } from '#io/kube/patch-status.ts';
 import { CallLimiter } from '#io/kube/call-limiter.ts';
+import { sealResult } from '#io/sealing/sealed-workflow.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
@@ -56,6 +57,7 @@ const transientFields = [
   'duration',
   'result',
   'resultJson',
+  'sealedResult',
   'failedHandler',
   'notStopped',
   'held',
@@ -75,7 +77,7 @@ const canvasRunThrottle = { msPerRun: 20, mostMs: 10_000 };
 /** The API server processes the whole object for each write, so those of a large one are further apart. */
 const largeThrottle = { msPerByte: 1_000 / largeObjectBytes, mostMs: 10_000 };
 
-type WriterDeps = Pick<ControllerDeps, 'client' | 'reflectors' | 'canvasRuns' | 'nowMs' | 'telemetry'>;
+type WriterDeps = Pick<ControllerDeps, 'client' | 'reflectors' | 'canvasRuns' | 'nowMs' | 'telemetry' | 'sealKeys'>;
 
 /** Decides when the status of each run is due, and writes it. */
 export class WorkflowStatusWriter {
@@ -180,7 +182,8 @@ export class WorkflowStatusWriter {
   async write(workflow: CachedWorkflow, next: WorkflowStatus, ranMs?: number): Promise<void> {
     const { nowMs, telemetry = noTelemetry } = this.#deps;
     const [uid, { namespace }] = [runUidOf(workflow), workflow.metadata];
-    await this.#store(workflow, { ...removedFields(workflow, next), ...next });
+    const shown = 'result' in next ? await sealResult(workflow, next, this.#deps.sealKeys) : next;
+    await this.#store(workflow, { ...removedFields(workflow, shown), ...shown });
     this.#writtenAtMs.set(uid, nowMs());
     telemetry.statusWritten(namespace, next, workflow.status);
     if (next.finishedAt !== undefined && workflow.status?.finishedAt === undefined)

@@ -11,6 +11,8 @@ import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
 import { limitOf, permitOf } from '#core/workflow/admission/limit-queue.ts';
 import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
 import { awaitedTemplatesOf, isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
+import { fail } from '#core/base/result.ts';
+import { openWorkflow } from '#io/sealing/sealed-workflow.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { cutOffError } from '../../control/leadership.ts';
@@ -52,6 +54,9 @@ const historyRetryMs = 1_000;
 
 /** How soon to check again for a missing template, if its creation does not wake the Workflow earlier. */
 const templateRecheckMs = 5_000;
+
+/** How soon to check again for the key of a sealed Workflow. */
+const sealKeyRecheckMs = 10_000;
 
 /** How soon to check again whether a run that is held for its release may continue. */
 const heldRecheckMs = 1_000;
@@ -205,10 +210,17 @@ export class WorkflowController implements Controller {
   }
 
   async #planAndStart(key: string, workflow: Workflow): Promise<Requeue | undefined> {
-    const planned = await planWithOffloadedCanvas(workflow, this.#deps);
+    const opened = await openWorkflow(workflow, this.#deps.sealKeys);
+    if (!opened.ok && opened.error.reason === 'SealKeyMissing')
+      return this.#inactive.wait(workflow, { ...opened.error, againMs: sealKeyRecheckMs });
+    const planned = opened.ok ? await planWithOffloadedCanvas(opened.value, this.#deps) : fail(opened.error.message);
     if (!planned.ok)
       return this.#inactive.finish(workflow, waitingStatus(workflow, invalidSpec(planned.error), this.#deps));
-    const { plan, outline } = planned.value;
+    return this.#startPlanned(key, workflow, planned.value);
+  }
+
+  async #startPlanned(key: string, workflow: Workflow, planned: PlannedWorkflow): Promise<Requeue | undefined> {
+    const { plan, outline } = planned;
     if (outline === undefined) return this.#inactive.finish(workflow, emptyStatus(workflow, plan, this.#deps));
     const home = this.#admittedHomeOf(workflow, outline);
     if ('reason' in home) {
@@ -216,10 +228,10 @@ export class WorkflowController implements Controller {
       return this.#inactive.wait(workflow, home, plan);
     }
     const mayWait = workflow.status?.home === undefined && policyOf(workflow) !== 'Never';
-    const forRelease = mayWait ? await this.#releases.delayOf(workflow, planned.value) : undefined;
+    const forRelease = mayWait ? await this.#releases.delayOf(workflow, planned) : undefined;
     if (forRelease !== undefined) return this.#inactive.wait(workflow, forRelease, plan);
     const [driver] = await Promise.all([
-      this.#beginInEngine(key, workflow, { planned: planned.value, ...home }),
+      this.#beginInEngine(key, workflow, { planned, ...home }),
       this.#deps.history.prepare(workflow, plan, home.connection.ref.name),
     ]);
     if (driver === 'Later') return { requeueAfterMs: beginRetryMs };
@@ -267,7 +279,7 @@ export class WorkflowController implements Controller {
     at: { readonly planned: PlannedWorkflow; readonly engine: RunEngine; readonly connection: OpenConnection },
   ): Promise<RunDriver | 'Later' | undefined> {
     const uid = runUidOf(workflow);
-    const { plan, digest } = at.planned;
+    const { plan, digest, trace } = at.planned;
     const order = {
       uid,
       plan,
@@ -276,7 +288,7 @@ export class WorkflowController implements Controller {
       workflow: workflow.metadata.name,
       recordsRoundsInStatus: true,
       router: routerFor(workflow, at.planned, at.connection, this.#deps),
-      settings: this.#releases.settingsOf(workflow),
+      settings: { ...this.#releases.settingsOf(workflow), trace },
       shown: runFromStatus(workflow),
       remembered: this.#deps.engines.rememberedRun(uid),
       onChange: () => this.#deps.enqueue(key),
@@ -344,7 +356,7 @@ export class WorkflowController implements Controller {
     const settings = this.#releases.settingsOf(workflow);
     if (settings.cancel && !driver.run.settings.cancel && driver.isActive)
       this.#events.recordCancel(workflow, driver.run.view.evaluation);
-    driver.configure(settings);
+    driver.configure({ ...settings, ...defined({ trace: driver.run.settings.trace }) });
   }
 
   /**

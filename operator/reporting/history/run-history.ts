@@ -33,6 +33,8 @@ import type {
 } from '#io/history/redis/redis-history.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
+import type { SealKeys } from '#io/sealing/seal-keys.ts';
+import { openIfPossible } from '#io/sealing/sealed-workflow.ts';
 import { connectionKeyOf, type ConnectionRef, type ConnectionState } from '../../connections/connection-state.ts';
 import { readNamespaceUid } from '../../observed/namespace-uids.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
@@ -45,6 +47,7 @@ import { clusterStartOf } from '#core/workflow/state/run-state.ts';
 
 export interface RunHistoryOptions extends HistoryMonitorDeps {
   readonly client: KubeClient;
+  readonly sealKeys: SealKeys;
   readonly reflectors: Pick<Reflectors, 'taskQueues' | 'workflowTemplates'>;
   readonly connections: { get(ref: ConnectionRef): ConnectionState };
   readonly store: { readonly add: typeof addPastRuns; readonly times: typeof readPastTimes };
@@ -273,10 +276,15 @@ export class RunHistory {
     const exactEndMs = facts === undefined ? nowMs() : clusterStartOf(facts.view.state) + facts.times.lastEnd * tickMs;
     const endedAtMs = Math.round(Math.max(Date.parse(status.finishedAt ?? ''), exactEndMs));
     // The run may be unloaded while the template is read.
-    const [summary, details] = [pastSummary(ended), pastDetails(ended)];
+    const summary = pastSummary(ended);
+    const details = pastDetails(ended);
     const timed = facts && this.#timingsOf({ ...facts, workflow, status }, facts.times);
-    const values = keepsValues ? pastValues(ended, (await this.#declaredOf(workflow)) ?? []) : { omitsValues: true };
-    return { summary: { ...summary, ...values }, details, endedAtMs, timed };
+    // A record needs no key, because the data API decides who sees its values.
+    const opened = { workflow: await openIfPossible(workflow, this.#options.sealKeys), status };
+    const values = keepsValues ? pastValues(opened, (await this.#declaredOf(workflow)) ?? []) : { omitsValues: true };
+    const whole =
+      opened.workflow === workflow ? details : { ...details, spec: details.spec && pastDetails(opened).spec };
+    return { summary: { ...summary, ...values }, details: whole, endedAtMs, timed };
   }
 
   #timingsOf(run: EndedWorkflow, times: TaskTimes): NewPastRun['timed'] {

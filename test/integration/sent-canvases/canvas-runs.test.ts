@@ -23,6 +23,7 @@ import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { openLabOnRedis, type LabOnRedis } from '../../support/workflow-lab.ts';
+import { readUnsealed } from '../../support/runs/unseal.ts';
 
 const [redis, rabbit] = [redisFixture(), rabbitFixture()];
 const group = '/apis/arpeggio.dev/v1alpha1';
@@ -136,7 +137,8 @@ test.each(runKinds)(
     expect(await lab.isThere(nameOf(id))).toBe(false);
     await site.store.requestChange(nameOf(id), 'Workflow');
     await untilObject(id);
-    expect(await lab.space.workflowStatus(nameOf(id))).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
+    const { status } = await readUnsealed(lab.cluster.api, 'site', nameOf(id));
+    expect(status).toMatchObject({ state: 'Succeeded', round: 1, result: gate });
     expect(lab.calls(gate)).toHaveLength(2);
   },
 );

@@ -18,6 +18,7 @@ import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerOf } from '../../support/redis/clients.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
+import { readUnsealed } from '../../support/runs/unseal.ts';
 
 const app = fileURLToPath(new URL('../celery/flows.py', import.meta.url));
 
@@ -86,8 +87,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
       return JSON.parse((await runPython({ ...servers(), release }, source)).split('\n').at(-1) ?? '') as unknown;
     }
 
-    const workflowOf = (id: string): Promise<Workflow> =>
-      readObject(cluster.api, 'Workflow', space.name, `canvas-${id}`) as Promise<unknown> as Promise<Workflow>;
+    const workflowOf = (id: string): Promise<Workflow> => readUnsealed(cluster.api, space.name, `canvas-${id}`);
 
     test('a client runs a WorkflowTemplate by its name', async () => {
       const parameters = [{ name: 'first', type: 'integer' }];

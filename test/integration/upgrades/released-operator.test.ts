@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parsePartitions } from '#core/partitions/partitions-codec.ts';
 import { ownedBy } from '#core/partitions/partitions.ts';
+import { isSealed } from '#core/resources/sealing/sealed-run.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';
@@ -10,7 +11,13 @@ import { unpackProgram, type UnpackedProgram } from '../../released/program-arch
 import { lastRelease } from '../../released/releases.ts';
 import { plainConnection, withDatabase } from '../../support/connection.ts';
 import { startBoundProcess, type BoundProcess } from '../../support/processes/bound-process.ts';
-import { call, chain as chainOf, canvasClientIn, type CanvasTestClient } from '../../support/runs/canvas-client.ts';
+import {
+  call,
+  chain as chainOf,
+  canvasClientIn,
+  nameOf,
+  type CanvasTestClient,
+} from '../../support/runs/canvas-client.ts';
 import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
 import { outOfClusterEnvironment, startTestOperator } from '../../support/operator.ts';
 import type { WorkerProcess } from '../../support/worker-process.ts';
@@ -87,6 +94,24 @@ describe(`during an upgrade or rollback, the operator of Arpeggio ${lastRelease.
     expect(await shareSizes()).toEqual({ released: 1, today: 1 });
   });
 
+  /** Runs a canvas with a Workflow in each namespace, so that each operator creates one. */
+  async function sealedInEach(): Promise<readonly boolean[]> {
+    lab.open('hunter2');
+    const sealed = [];
+    for (const [at, { name }] of spaces.entries()) {
+      const client = await canvasClientIn(lab, name, plainConnection(withDatabase(lab.redis.url, at)));
+      const id = await client.send(call('gate', 'hunter2'), { queue: 'objects' });
+      await client.untilEnd(id, 'SUCCESS');
+      sealed.push(isSealed((await client.objects()).find(({ metadata }) => metadata.name === nameOf(id))?.spec));
+    }
+    return sealed;
+  }
+
+  test('gets no sealed Workflow, which it could not run, while it shares the Lease', async () => {
+    for (const space of spaces) await space.create('TaskQueue', 'objects', { canvases: {} });
+    expect(await sealedInEach()).toEqual([false, false]);
+  });
+
   test('leaves its remaining namespaces to the current operator when it stops, and no task runs twice', async () => {
     await released.stop(90_000);
     expect(released.child.exitCode).toBe(0);
@@ -97,6 +122,10 @@ describe(`during an upgrade or rollback, the operator of Arpeggio ${lastRelease.
     for (const space of spaces)
       await expect.poll(() => space.workflowStatus('chain'), patiently).toMatchObject({ state: 'Succeeded' });
     expect(gates.map((gate) => lab.calls(gate).length)).toEqual(gates.map(() => 1));
+  });
+
+  test('no longer keeps the current operator from sealing once it has stopped', async () => {
+    expect(await sealedInEach()).toEqual([true, true]);
   });
 
   test('leaves a run that is stored only in Redis (a CanvasRun) for the current operator to continue', async () => {

@@ -32,6 +32,7 @@ test.each(['get', 'list'] as const)(
         request,
         target as never,
         { ...served, ...more } as unknown as ServedResource,
+        (items) => Promise.resolve(items),
       );
       return 'items' in body ? (body.items as unknown[])[0] : body;
     };

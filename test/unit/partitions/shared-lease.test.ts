@@ -4,7 +4,7 @@ import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
 import { readLease, patchLease } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
-import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
+import { partitionsAnnotation, SharedLease } from '#io/kube/shared-lease.ts';
 import { runPartitioned } from '#operator/partitions/run-partitioned.ts';
 import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import { LocalPartition, type WatchCache } from '#operator/partitions/local-partition.ts';
@@ -171,4 +171,21 @@ test('with 500 namespaces, an idle operator makes one API call a second when alo
   await clock.advance(spreadMs);
   expect(all.map(({ has }) => has().split(' ').length)).toEqual([125, 125, 125, 125]);
   expect(await callsASecond()).toBe(4 * 5);
+});
+
+test('an operator knows while one of 0.9.0, whose renewals have no mark, shares the Lease', async () => {
+  const { place, timers } = openCluster([]);
+  const demand = () => ({ inUse: new Set<string>(), groupOf: (namespace: string) => [namespace], busy: [] });
+  const leaseOf = (pod: string) => new SharedLease({ ...place, pod, unique: pod, durationSeconds: 4, demand, timers });
+  const ours = leaseOf('ours');
+  const other = leaseOf('other');
+  await other.tryAcquire();
+  await ours.tryAcquire();
+  expect(ours.hasOlderHolder).toBe(false);
+  await patchLease(place, { metadata: { annotations: { 'renewed.arpeggio.dev/other': '7' } } });
+  await ours.refresh();
+  expect(ours.hasOlderHolder).toBe(true);
+  await other.release();
+  await ours.refresh();
+  expect(ours.hasOlderHolder).toBe(false);
 });

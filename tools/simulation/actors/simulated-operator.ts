@@ -6,6 +6,7 @@ import type { KubeClient } from '#io/kube/client.ts';
 import { EventRecorder } from '#io/kube/event-recorder.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
+import { SealKeys } from '#io/sealing/seal-keys.ts';
 import { parseConfig } from '#operator/config.ts';
 import type { Leadership } from '#operator/control/leadership.ts';
 import { controllerSetups } from '#operator/controllers/controller-setups.ts';
@@ -217,6 +218,7 @@ export class SimulatedOperator {
       timers: this.#timers,
       nowMs: this.#nowMs,
       ports: this.#ports.ofTerm(),
+      sealKeys: new SealKeys(() => Promise.resolve([Buffer.from('the key of all simulated operators')]), this.#nowMs),
     };
     return runTerm(options, controllerSetups);
   }

@@ -421,7 +421,7 @@ spec:
                     celeryCanvas:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
-                      description: The canvas that a Celery client sent, compressed. See kubectl explain workflows.spec.celeryCanvas.
+                      description: The canvas that a Celery client sent, which the operator encrypts. See kubectl explain workflows.spec.celeryCanvas.
                     template:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true

@@ -6266,7 +6266,7 @@ spec:
                   description: If true, tasks that set `cache` run even if the cache has their results. Their new results replace the old ones.
                   x-kubernetes-preserve-unknown-fields: true
                 showResult:
-                  description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true.
+                  description: Whether status shows a small final result, the reports of running tasks, and error messages. If false, it shows only the type of an error. The default is true, but the result of a run that an app sent is sealed unless this is set.
                   x-kubernetes-preserve-unknown-fields: true
                 errbackException:
                   description: What an errback in a Celery pool gets as `exc`. With Original, it gets the failed task's own exception and traceback. With ChordError, the default, it gets a ChordError that wraps the exception, and no traceback.

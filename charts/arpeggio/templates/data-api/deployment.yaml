@@ -75,6 +75,8 @@ spec:
                   fieldPath: metadata.name
             - name: ARPEGGIO_DATA_API_SERVICE
               value: {{ include "arpeggio.dataApiName" . }}
+            - name: ARPEGGIO_KEY_SECRET
+              value: {{ include "arpeggio.fullname" . }}-operator-key
             - name: ARPEGGIO_DATA_API_PORT
               value: {{ int (.Values.dataApi.port | default 8443) | quote }}
             - name: ARPEGGIO_WATCH_NAMESPACES

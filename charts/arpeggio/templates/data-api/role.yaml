@@ -90,6 +90,10 @@ rules:
   - apiGroups: [arpeggio.dev]
     resources: [taskqueues, workflows]
     verbs: [get, list]
+  # To seal the copy of a run that an app started from a template.
+  - apiGroups: [arpeggio.dev]
+    resources: [workflowtemplates]
+    verbs: [get]
   # To find the connection that keeps a pool's trend, and the pools whose apps keep the results of dropped tasks.
   - apiGroups: [arpeggio.dev]
     resources: [workerpools]
@@ -127,7 +131,7 @@ subjects:
     namespace: {{ $root.Release.Namespace }}
 {{- end }}
 ---
-# The Secret with its certificate, and its pods: the last one to stop removes the APIService.
+# The Secret with its certificate, the key of sealed Workflows, and its pods: the last one to stop removes the APIService.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -140,6 +144,10 @@ rules:
     resources: [secrets]
     resourceNames: [{{ $name }}]
     verbs: [get, patch]
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [{{ include "arpeggio.fullname" . }}-operator-key]
+    verbs: [get]
   - apiGroups: [""]
     resources: [pods]
     verbs: [list]

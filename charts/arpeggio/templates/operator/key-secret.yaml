@@ -1,5 +1,5 @@
-# The key for the digests by which the operator recognises unchanged connection Secrets. The operator writes it, because
-# Argo CD would generate another each time it renders the chart.
+# The key that seals the arguments of sent canvases, and that of the digests of connection Secrets. The operator writes
+# it, because Argo CD would generate another each time it renders the chart. Workflows outlast an uninstall, so it does too.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -7,4 +7,7 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "arpeggio.labels" . | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Delete=false,Prune=false
 type: Opaque

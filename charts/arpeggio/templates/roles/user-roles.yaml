@@ -14,7 +14,7 @@ rules:
     resources: [taskqueues, workerpools, workflows, workflowtemplates, cronworkflows]
     verbs: [get, list, watch]
   - apiGroups: [data.arpeggio.dev]
-    resources: [backlogs, cacheentries, canvasruns, pastworkflows, poolcosts, tasksummaries, taskworkers]
+    resources: [backlogs, canvasruns, pastworkflows, poolcosts, tasksummaries, taskworkers]
     verbs: [get, list]
   - apiGroups: [data.arpeggio.dev]
     resources: [pooltrends, queuetrends, workflowprogresses]
@@ -54,9 +54,17 @@ rules:
   - apiGroups: [data.arpeggio.dev]
     resources: [queuedtasks]
     verbs: [get, list, delete, deletecollection]
+  # Whoever may get unsealedworkflows also sees the values of sent canvases in canvasruns and pastworkflows.
   - apiGroups: [data.arpeggio.dev]
-    resources: [celeryjobs, mapresults]
+    resources: [celeryjobs, mapresults, unsealedworkflows]
     verbs: [get]
+  - apiGroups: [data.arpeggio.dev]
+    resources: [sealrequests]
+    verbs: [create]
+  # The name of a cache entry is a hash of its arguments, against which guesses can be tested.
+  - apiGroups: [data.arpeggio.dev]
+    resources: [cacheentries]
+    verbs: [get, list]
   # To delete a running task is to revoke it.
   - apiGroups: [data.arpeggio.dev]
     resources: [runningtasks]

@@ -10,6 +10,13 @@ import { takeCanvases, type IntakeContext } from '#operator/canvas-intake/take-c
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { canvasParseContext, group, runMessage, sig, workflowOf } from '../../../support/runs/sent-canvas.ts';
 import { emptyCanvasRunRegistry } from '../../../support/fixtures/empty-canvas-runs.ts';
+import { allNamespaces } from '#operator/partitions/partition.ts';
+import { SealKeys } from '#io/sealing/seal-keys.ts';
+
+const sealing = {
+  partition: allNamespaces,
+  sealKeys: new SealKeys(() => Promise.resolve([Buffer.from('key')]), Date.now),
+};
 
 const { queue } = canvasParseContext;
 const mib = 2 ** 20;
@@ -18,6 +25,7 @@ const mib = 2 ** 20;
 async function taking(readings: readonly ParsedCanvas[], text = '') {
   const [events, logged, remaining]: [object[], object[], ParsedCanvas[]] = [[], [], [...readings]];
   const deps = {
+    ...sealing,
     events: { recordEvent: (event: object) => events.push(event) },
     log: { warn: (fields: object, msg: string) => logged.push({ ...fields, msg }) },
     nowMs: () => 0,
@@ -73,6 +81,7 @@ test("if the API call that creates a canvas's Workflow gets no answer, the opera
   const [created, added]: [unknown[], unknown[]] = [[], []];
   const call = (request: unknown) => Promise.reject(new Error(`no answer to call ${created.push(request)}`));
   const deps = {
+    ...sealing,
     nowMs: () => 0,
     client: { call },
     canvasRuns: {

@@ -25,6 +25,7 @@ test.each([
         connect: () => Promise.reject(new RunStoreUnavailable(failure)),
       },
       { findExisting: () => Promise.resolve(workflow) },
+      undefined as never,
     );
     const body = JSON.stringify({ workflow: 'release', signal: 'ok', value: true });
     await expect(signals.create('ml', body, { user: 'ann', uid: '', groups: [], extra: {} })).rejects.toThrow(says);
