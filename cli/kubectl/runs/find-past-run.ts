@@ -5,7 +5,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, type Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
-import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
+import { runNumberIn, workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { Unusable } from '../../exit-code.ts';
 import { formatCommandError } from '../format-error.ts';
 import type { Invocation } from '../invocation.ts';
@@ -54,18 +54,22 @@ export async function findPastRun(
 ): Promise<{ readonly run?: PastRun | undefined; readonly unknown?: string | undefined }> {
   // Without the colon, the data API would answer the name of a schedule with that schedule's latest run.
   const read = (name: string) => readObject<PastRun>(client, pastWorkflows, { namespace, name });
+  const readLatest = async (selector: { readonly fieldSelector?: string }) => {
+    const path = collectionPath(pastWorkflows, namespace);
+    const text = await client.call({ method: 'GET', path, query: { limit: 1, ...selector } });
+    const [last] = (JSON.parse(text) as { readonly items: readonly PastRun[] }).items;
+    return last && read(last.metadata.name);
+  };
+  // The names of the later runs of a reused id begin with that of its first.
+  const readByTaskId = async () => {
+    const first = await read(`${workflowNameOf(word)}:`);
+    const last = first && (await readLatest({ fieldSelector: `text=${workflowNameOf(word)}` }));
+    return last !== undefined && runNumberIn(last.workflow, word) !== undefined ? last : first;
+  };
   try {
-    if (word === '@latest') {
-      const text = await client.call({
-        method: 'GET',
-        path: collectionPath(pastWorkflows, namespace),
-        query: { limit: 1 },
-      });
-      const [last] = (JSON.parse(text) as { readonly items: readonly PastRun[] }).items;
-      return { run: last && (await read(last.metadata.name)) };
-    }
+    if (word === '@latest') return { run: await readLatest({}) };
     if (word.includes(':')) return { run: await read(word) };
-    return { run: (await read(`${word}:`)) ?? (await read(`${workflowNameOf(word)}:`)) };
+    return { run: (await read(`${word}:`)) ?? (await readByTaskId()) };
   } catch (error) {
     if (!isKubeError(error) || error.status === undefined) throw error;
     if (isKubeError(error, 'NotFound')) return {};
