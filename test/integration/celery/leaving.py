@@ -35,7 +35,7 @@ def send_until_stopped(package):
     """Records for each canvas whether it ran natively."""
     while not notes.exists('test:stop'):
         # A run setting keeps the second chain from being driven by workers.
-        for options in ({}, {'arpeggio': {'deadline': 600}}):
+        for options in ({}, {'arpeggio': {'ttl_after_finished': 600}}):
             result = (add.s(1, 1) | add.s(1)).apply_async(**options)
             expect_three(result, 2)
             notes.rpush('test:native', json.dumps(package.workflow_name(result) is None))

@@ -82,7 +82,7 @@ afterAll(async () => {
 
 const sendKeyed = "for _ in range(4): expect_three(add.apply_async((1, 2), queue='keyed'), 1)";
 const sendChain =
-  "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'deadline': 600})))";
+  "print(arpeggio_celery.workflow_name((add.s(1, 1) | add.s(1)).apply_async(arpeggio={'ttl_after_finished': 600})))";
 
 test('after the operator is stopped, clients keep queueing canvases for it until `kubectl arpeggio leave` switches them back to plain Celery', async () => {
   await onBoth(async ({ python, backlog }) => {

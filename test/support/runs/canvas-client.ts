@@ -35,7 +35,7 @@ export const nameOf = (id: string): string => `canvas-${id}`;
 export function messageOf(canvas: object, queue: string, id: string, kind: RunKind = 'small'): string {
   const kwargs = kind === 'small' ? {} : { maxParallel: 1_000 };
   const texts = { argsText: stringifyJson([canvas]), kwargsText: stringifyJson(kwargs) };
-  return encodeTaskMessage({ id, task: 'arpeggio.run', ...texts, queue, deliveryTag: id });
+  return encodeTaskMessage({ id, task: 'arpeggio.run', ...texts, queue, deliveryTag: `tag of ${id}` });
 }
 
 export type CanvasTestClient = Awaited<ReturnType<typeof canvasClientIn>>;
