@@ -24,6 +24,7 @@ import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { initialState } from '#core/workflow/state/initial-state.ts';
 import { defined } from '#core/base/defined.ts';
+import type { KeyedRun } from '../engine/cache/call-keys.ts';
 import type { EngineRegistry } from '../engine/registry/engine-registry.ts';
 import type { RunHistory } from '../reporting/history/run-history.ts';
 import type { Reflectors } from '../observed/reflectors.ts';
@@ -132,7 +133,7 @@ export class ScheduleForecasts {
     const cache = usesCache(next.plan) ? engines.cacheOf(home) : undefined;
     const [past, outlooks] = await Promise.all([
       history.pastOfPlan(home, next.plan),
-      cache && cacheOutlooksOf(initialViewOf(next), cache, (step) => queues[step]?.name),
+      cache && cacheOutlooksOf(keyedRunOf(next, queues), cache),
     ]);
     known.forecast = forecastOf(next, { queueOf, past, outlooks }, known.madeAtMs);
   }
@@ -170,6 +171,11 @@ function routeOf(step: Plan['steps'][number], spec: WorkflowSpec, routes: RouteT
     ...defined({ queue: step.queue, defaultQueue: spec.defaultQueue }),
   });
   return found.ok ? found.value : undefined;
+}
+
+function keyedRunOf(next: NextRun, queues: readonly (RoutedQueue | undefined)[]): KeyedRun {
+  const routes = queues.map((each) => each && { broker: each.connection, queue: each.queueName, taskQueue: each.name });
+  return { view: initialViewOf(next), settings: {}, routeOf: (step) => routes[step] };
 }
 
 function initialViewOf({ plan, dueAtMs }: NextRun): RunView {

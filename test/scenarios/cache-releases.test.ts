@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
+import { normalise } from '#core/canvas/normalise.ts';
+import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Route } from '#operator/engine/ports/route.ts';
@@ -63,6 +65,12 @@ async function open() {
   startPod('old');
   return { world, route, edit, release, startPod, stopPod, start, work, run };
 }
+
+test('a sent canvas keeps `sameImage: false` when it is stored, in a format that 0.9.0 refuses as newer', () => {
+  const { root } = normalise({ task: 'price', cache: { ...cache, sameImage: false } });
+  const text = encodeSentCanvas({ root, finally: [], sent: { id: 'x' } });
+  expect(decodeSentCanvas(text)).toMatchObject({ value: { format: 3, root: { cache: { sameImage: false } } } });
+});
 
 describe('a cached result', () => {
   const restart = { annotations: { 'kubectl.kubernetes.io/restartedAt': '2027-01-01T00:00:00Z' } };

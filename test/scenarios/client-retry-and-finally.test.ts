@@ -67,6 +67,7 @@ describe('a canvas that the TypeScript client builds with `retry` and `finally`'
 
 test.each<{ options: SendOptions; spec: object }>([
   { options: { retry: { escalateTo: 'Big_Memory' } }, spec: { retry: { escalateTo: 'big' } } },
+  { options: { cache: { ttl: '1h', sameImage: false } }, spec: { cache: { sameImage: false } } },
   { options: { finally: [cleanUp.s(1)] }, spec: { finally: [{ task: 'cleanUp', args: [1] }] } },
 ])(
   'the TypeScript client sends a single task through the operator, not straight to its queue, if the task has the options $spec',

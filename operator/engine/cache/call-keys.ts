@@ -23,7 +23,7 @@ import { itemTextsOf } from '#core/workflow/values/member-items.ts';
 import { failureOfValue } from '#core/workflow/values/value-failure.ts';
 import { cacheKeyOf, itemKeyOf } from '#io/cache/cache-store.ts';
 import type { Route } from '../ports/route.ts';
-import type { CachingRun } from './cache-ports.ts';
+import type { RunSettings } from '../ports/run-settings.ts';
 import { withContentDigests } from './list-digests.ts';
 
 /** One member of a task with `cache`. */
@@ -33,11 +33,17 @@ export interface CachedTask {
   readonly member: number;
   readonly policy: CachePolicy;
   /** Undefined while the task has no queue. */
-  readonly route: Route | undefined;
+  readonly route: CachedRoute | undefined;
 }
 
-/** What cache keys depend on. */
-export type KeyedRun = Pick<CachingRun, 'view' | 'settings' | 'routeOf'>;
+export type CachedRoute = Pick<Route, 'broker' | 'queue' | 'taskQueue' | 'valuesAbove'>;
+
+/** What cache keys depend on. The run need not exist yet. */
+export interface KeyedRun {
+  readonly view: RunView;
+  readonly settings: Pick<RunSettings, 'trace'>;
+  routeOf(slot: number): CachedRoute | undefined;
+}
 
 export interface Keys {
   /** Undefined if the call cannot be built. Such a task is handled like an uncached one, and fails or waits there. */
@@ -73,7 +79,7 @@ export function entryKeysOf({ key, items }: Keys): readonly string[] {
  */
 export function cachedTaskFinder(run: KeyedRun): (at: number) => CachedTask | undefined {
   const { plan, state } = run.view;
-  const routes = new Map<number, Route | undefined>();
+  const routes = new Map<number, CachedRoute | undefined>();
   return (at) => {
     const { step: index, member } = stepMemberOfSlot(state.maps, at);
     const step = stepAt(plan, index);

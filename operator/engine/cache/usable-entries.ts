@@ -10,10 +10,9 @@ import { storedReferences } from '#core/celery/values/large-value.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { joinFor } from '#core/workflow/publish/join.ts';
-import type { Route } from '../ports/route.ts';
 import { valuesAboveOf } from '../ports/values-above.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
-import { maxKeysPerPass, type CachedTask } from './call-keys.ts';
+import { maxKeysPerPass, type CachedRoute, type CachedTask } from './call-keys.ts';
 
 /** A cache key, and the requirements of the task that would use its entry. */
 export interface CacheLookup {
@@ -40,7 +39,7 @@ const valueCheckConcurrency = 32;
 /** The code that would run a task. */
 export type ServingCode = Pick<EntryRequirements, 'images' | 'release'>;
 
-export function servingCodeOf({ images, releases }: CachePorts['cache'], route: Route | undefined): ServingCode {
+export function servingCodeOf({ images, releases }: CachePorts['cache'], route: CachedRoute | undefined): ServingCode {
   const taskQueue = route?.taskQueue;
   return {
     images: images?.wanted(taskQueue) ?? [],

@@ -11,7 +11,7 @@ import type { Route } from './route.ts';
 export function valuesAboveOf(
   { plan, payloadLimits }: RunView,
   { index }: TaskStep,
-  route: Route | undefined,
+  route: Pick<Route, 'valuesAbove'> | undefined,
 ): number | undefined {
   if (route?.valuesAbove === undefined || tasksReadByOperator(plan).has(index)) return undefined;
   const final = (plan.sent ?? plan.caller) === undefined ? undefined : finalTasks(plan);
