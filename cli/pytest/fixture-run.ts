@@ -2,8 +2,8 @@
 // while the pytest process executes the tasks.
 import { pathToFileURL } from 'node:url';
 import { errorText } from '#core/base/error-text.ts';
-import { parseJson, type JsonText } from '#core/base/json-text.ts';
-import { parseKeepingNumbers } from '#core/base/python-json.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { numberAsWritten, parsePythonJson } from '#core/base/python-json.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { planOf } from '#core/canvas/compile.ts';
 import { normalise } from '#core/canvas/normalise.ts';
@@ -151,11 +151,10 @@ export class FixtureRun {
 
 function workflowOf(request: StartRunRequest, nowMs: number): TestedWorkflow {
   const { workflow: given, name, at, tasksOfApp, standIns } = request;
-  const source =
-    'path' in given ? pathToFileURL(given.path) : 'text' in given ? given.text : fieldsOf(parseJson(given.json));
+  const source = 'path' in given ? pathToFileURL(given.path) : 'text' in given ? given.text : parseDict(given.json);
   const tested = readWorkflow(source, {
     name,
-    parameters: fieldsOf(parseKeepingNumbers(request.parameters)),
+    parameters: parseDict(request.parameters),
     firing: { at, nowMs, option: 'the option "at"' },
     known: new Set([...tasksOfApp, ...standIns]),
     missing: 'neither the app nor the option "tasks" has',
@@ -164,6 +163,11 @@ function workflowOf(request: StartRunRequest, nowMs: number): TestedWorkflow {
   for (const task of standIns) assertKnownTask('tasks', task, validTasks);
   for (const task of Object.keys(request.durations)) assertKnownTask('durations', task, validTasks);
   return tested;
+}
+
+/** A large integer keeps its text, because `readWorkflow` takes a `number` of that size for a float. */
+function parseDict(text: string): Readonly<Record<string, unknown>> {
+  return fieldsOf(parsePythonJson(text, numberAsWritten));
 }
 
 function tasksIn(spec: WorkflowSpec): readonly string[] {
