@@ -1,5 +1,6 @@
 // A JSON parser for manifests that records the offset of every value, so that errors can point to a line and column. It
 // produces the same nodes as the YAML parser.
+import { problemOfTextIn } from '#core/resources/workflow/unstorable-text.ts';
 import { maxNestingDepth } from './yaml/parser.ts';
 import type { OffsetMessage, ParsedYaml } from './parse-yaml.ts';
 import { readPlain } from './scalar.ts';
@@ -7,6 +8,8 @@ import type { MappingEntry, YamlNode } from './yaml-node.ts';
 
 export interface JsonObjects {
   readonly objects: readonly ParsedYaml[];
+  /** Errors for strings that kubectl would alter. It rejects the same strings in YAML. */
+  readonly problems: readonly OffsetMessage[];
   /** The offset after the last object. The text from there on is not JSON. */
   readonly end: number;
 }
@@ -14,12 +17,14 @@ export interface JsonObjects {
 /** Parses the consecutive JSON objects at the start of a text, without separators, as kubectl does. */
 export function readJsonObjects(text: string): JsonObjects {
   const objects: ParsedYaml[] = [];
+  const problems: OffsetMessage[] = [];
   const reader = new JsonReader(text);
   let end = 0;
   while (true) {
     const object = reader.value();
-    if (object === undefined) return { objects, end };
+    if (object === undefined) return { objects, problems, end };
     objects.push(object);
+    for (const problem of reader.problems) problems.push(problem);
     end = reader.at;
   }
 }
@@ -34,6 +39,8 @@ const noJson = new Error('no JSON');
 
 class JsonReader {
   at = 0;
+  /** The errors in the last value. */
+  problems: OffsetMessage[] = [];
   readonly #text: string;
   #depth = 0;
   #changes: OffsetMessage[] = [];
@@ -45,6 +52,7 @@ class JsonReader {
   /** Parses the next value. Returns undefined if there is no valid one. */
   value(): ParsedYaml | undefined {
     this.#changes = [];
+    this.problems = [];
     try {
       return { root: this.#node(), changes: this.#changes };
     } catch (error) {
@@ -116,7 +124,10 @@ class JsonReader {
   #string(): string {
     const found = this.#take(stringPattern);
     if (found === undefined) throw noJson;
-    return (JSON.parse(found) as string).toWellFormed();
+    const text = JSON.parse(found) as string;
+    if (!text.isWellFormed())
+      this.problems.push({ offset: this.at - found.length, message: `this string ${problemOfTextIn(text)}` });
+    return text.toWellFormed();
   }
 
   #literal(start: number): YamlNode {

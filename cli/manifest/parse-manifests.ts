@@ -3,7 +3,7 @@
 import { findingAt, type Finding } from './finding.ts';
 import { manifestOf, type Manifest, type SourceFile } from './manifest.ts';
 import { maxManifestBytes, tooLargeText } from './file-sizes.ts';
-import { readJsonObjects } from './json-objects.ts';
+import { readJsonObjects, type JsonObjects } from './json-objects.ts';
 import { objectsIn } from './listed-objects.ts';
 import { newAliasBudget, parseYaml, type DuplicateKeys, type ParsedYaml, type OffsetMessage } from './parse-yaml.ts';
 
@@ -67,7 +67,7 @@ interface Documents {
   /** The consecutive JSON objects at the start of the file. */
   readonly json: readonly ParsedYaml[];
   readonly yaml: readonly Document[];
-  /** Separators that kubectl would reject. */
+  /** Separators that kubectl would reject, and JSON strings that it would alter. */
   readonly problems: readonly OffsetMessage[];
 }
 
@@ -76,16 +76,20 @@ interface Documents {
  * at lines that start with `---`.
  */
 function splitDocuments(text: string): Documents {
-  const { objects: json, end } = text.trimStart().startsWith('{') ? readJsonObjects(text) : { objects: [], end: 0 };
-  if (json.length === 0) return { json, ...yamlIn(text, 0) };
+  const json = text.trimStart().startsWith('{') ? readJsonObjects(text) : { objects: [], problems: [], end: 0 };
+  const { yaml, problems } = documentsAfter(json, text);
+  return { json: json.objects, yaml, problems: [...json.problems, ...problems] };
+}
+
+function documentsAfter({ objects, end }: JsonObjects, text: string): Omit<Documents, 'json'> {
+  if (objects.length === 0) return yamlIn(text, 0);
   const rest = text.slice(end).trimStart();
-  if (rest === '') return { json, yaml: [], problems: [] };
-  if (json.length === 1)
-    return { json, ...yamlIn(text, end + (/^[^\S\n]*\n?/.exec(text.slice(end))?.[0].length ?? 0)) };
+  if (rest === '') return { yaml: [], problems: [] };
+  if (objects.length === 1) return yamlIn(text, end + (/^[^\S\n]*\n?/.exec(text.slice(end))?.[0].length ?? 0));
   const message =
     'this is not JSON; after two JSON objects without --- between them, kubectl expects the rest of the file to ' +
     'be JSON';
-  return { json, yaml: [], problems: [{ offset: text.length - rest.length, message }] };
+  return { yaml: [], problems: [{ offset: text.length - rest.length, message }] };
 }
 
 function yamlIn(text: string, from: number): Omit<Documents, 'json'> {

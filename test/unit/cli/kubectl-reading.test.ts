@@ -116,6 +116,8 @@ describe('in the CLI, YAML that kubectl would reject or silently alter', () => {
     ['a: 1\nb\nc: 2\n', '2:1: error: invalid YAML: expected a key followed by a colon'],
     ['a: "x\n', '1:4: error: invalid YAML: the string that starts here with " has no closing "'],
     ['a: "\\d"\n', '1:5: error: invalid YAML: \\d is not a valid YAML escape'],
+    ['{"a": "\\ud83d\\ude00", "b": "x\\udc80"}', '1:28: error: this string contains the lone surrogate \\udc80'],
+    ['{"\\ud800": 1}\n---\na: 1\n', '1:2: error: this string contains the lone surrogate \\ud800'],
     ['a: @x\n', '1:4: error: invalid YAML: an unquoted string cannot start with @; put it in quotes'],
     ['%YAML 1.1\n---\na: 1\n', '1:1: error: invalid YAML: kubectl does not accept YAML directives'],
     ['a: &x [*x]\n', '1:8: error: the alias *x is inside its own anchor &x'],
