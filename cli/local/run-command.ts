@@ -5,6 +5,7 @@ import { routedQueueOf } from '../check/routed-queue.ts';
 import { checkManifests, type CheckResult, type CheckedWorkflow } from '../check/check-manifests.ts';
 import { missingFromModules, type KnownTasks } from '../check/check-tasks.ts';
 import { showFindings } from '../check/show-findings.ts';
+import { valueWarningsOf } from '../check/value-warnings.ts';
 import { routeUncaughtErrors } from '#worker/tasks/uncaught.ts';
 import { systemClock } from '#io/system-clock.ts';
 import type { RunCommand } from '../parse-command.ts';
@@ -198,6 +199,7 @@ async function prepare(command: RunCommand, terminal: Terminal): Promise<Prepare
     return undefined;
   }
   const workflow = workflowToRun(before, command, terminal);
+  showFindings(valueWarningsOf(workflow.manifest, before), terminal);
   return { workflow: withNoCacheFlag(workflow, command), queues: before.queues, results: pulled?.results };
 }
 

@@ -2,13 +2,14 @@
 // CronWorkflow or an earlier Workflow.
 import { existsSync } from 'node:fs';
 import { withExactNumbers } from '../../manifest/exact-numbers.ts';
-import { errorsWithRelatedWarnings, findingAt, hasErrors, sortFindings } from '../../manifest/finding.ts';
-import { fieldsOf, type Manifest } from '../../manifest/manifest.ts';
+import { errorsWithRelatedWarnings, hasErrors, sortFindings } from '../../manifest/finding.ts';
+import { fieldsOf } from '../../manifest/manifest.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';
 import { readSource } from '../../manifest/read-source.ts';
 import { checkManifests } from '../../check/check-manifests.ts';
 import { lookupFor } from '../../check/check-templates.ts';
 import { showFindings } from '../../check/show-findings.ts';
+import { valueWarningsOf } from '../../check/value-warnings.ts';
 import { chooseManifest, runSpecIn } from '../../local/choose-workflow.ts';
 import { submitManager } from '#core/releases/workflow-sender.ts';
 import { copyOfRun } from '#core/resources/workflow/copy-of-run.ts';
@@ -95,7 +96,7 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
   }
   const choice = { file, name: textOption(call, 'name'), option: '--name ', parameters: parameterArguments(call) };
   const manifest = chooseManifest(checked, choice);
-  warnOfChanges(call, manifest);
+  showFindings(valueWarningsOf(manifest, checked), call.terminal);
   const others = manifests.length - checked.workflows.length - checked.calls.length;
   if (others > 0)
     call.terminal.err(
@@ -121,14 +122,6 @@ async function draftOfFile(call: Invocation, file: string): Promise<WorkflowDraf
     },
     spec: await specWithParameters(call, { ...submission, inFile }),
   };
-}
-
-/** Warns of each value that YAML reads differently from how it is written, such as `no` or `010`. */
-function warnOfChanges({ terminal }: Invocation, { file, changes }: Manifest): void {
-  const warnings = changes
-    .filter(({ isMarkable }) => isMarkable !== true)
-    .map(({ offset, message }) => findingAt(file, offset, { severity: 'warning', message }));
-  showFindings(warnings, terminal);
 }
 
 function onlyFile(call: Invocation): string {

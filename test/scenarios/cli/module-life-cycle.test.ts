@@ -153,3 +153,9 @@ test.each([
     expect(JSON.parse(out)).toEqual([[5, '2027-02-01'], null, [5, '2027-02-01']]);
   },
 );
+
+test('`arpeggio run` warns of a mistaken reference before it passes the text to the task', async () => {
+  const ended = await run('export const echo = (text) => text;', { task: 'echo', args: ['$(tasks.day.results.date)'] });
+  expect(ended).toMatchObject({ code: 0, out: '"$(tasks.day.results.date)"\n' });
+  expect(ended.err).toMatch(/warning: spec\.args\[0\]: .* write \{\$result: day\} as a whole value/);
+});

@@ -66,3 +66,16 @@ test.each([
   expect([code, requests]).toEqual([2, 0]);
   expect(err).toContain(says);
 });
+
+test('`kubectl arpeggio submit` warns of a mistaken reference and a misread scalar, but not of a number that it marks', async () => {
+  const mistaken = join(folder, 'mistaken.yaml');
+  const head = 'apiVersion: arpeggio.dev/v1alpha1\nkind: Workflow\nmetadata: { name: nightly }\n';
+  writeFileSync(mistaken, `${head}spec: { task: train, args: ['{{steps.day.outputs.result}}', no, 1.0] }`);
+  const answer = (): object => ({ metadata: { name: 'nightly' } });
+  const { code, err } = await performed(submitRun, { words: [mistaken], answer });
+  expect(code).toBe(0);
+  expect(err.match(/warning: .*/g)).toEqual([
+    expect.stringContaining('write {$result: day} as a whole value'),
+    expect.stringContaining('no as false'),
+  ]);
+});
