@@ -118,10 +118,13 @@ function destructuredKeysOf(pattern: string): readonly string[] | undefined {
   return keys.map((key) => key.replace(/^(["'])(.*)\1$/, '$2'));
 }
 
+/** A call that takes an object, such as a schema's `parse`. `parseInt`, `JSON.parse` and the like take text. */
+const callWithObject = String.raw`(?:(?<!JSON\.|Date\.)[pP]arse(?!Int|Float)|validate|Object\.)\w*\((?:\w+,\s*)?`;
+
 /** Undefined if the parameter is named like options, or is used as a whole object: destructured, spread or validated. */
 function propertiesReadFrom(name: string, functionText: string): readonly string[] | undefined {
   const identifier = escaped(name);
-  const wholeUse = String.raw`(?:\}\s*=\s*|\.\.\.|(?:[pP]arse|validate|Object\.)\w*\((?:\w+,\s*)?)${identifier}(?![\w$.])`;
+  const wholeUse = String.raw`(?:\}\s*=\s*|\.\.\.|${callWithObject})${identifier}(?![\w$.])`;
   if (optionsName.test(name) || new RegExp(wholeUse).test(functionText)) return undefined;
   const read = String.raw`(?<![\w$.])${identifier}\s*(?:\??\.|(?:\?\.)?\[["'])([\w$\x80-\uffff]+)`;
   return Array.from(functionText.matchAll(new RegExp(read, 'g')), ([, property = '']) => property);
