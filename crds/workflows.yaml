@@ -8933,7 +8933,7 @@ spec:
                   x-kubernetes-preserve-unknown-fields: true
                   nullable: true
                 resultJson:
-                  description: The exact result as JSON text. Set only if result cannot hold one of its numbers, such as 2.0 or NaN.
+                  description: The exact result as JSON text. Set only if result cannot hold one of its values, such as 2.0 or NaN.
                   type: string
                   maxLength: 4096
                 sealedResult:

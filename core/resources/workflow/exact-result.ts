@@ -1,9 +1,10 @@
 // The final result of a run, as a Workflow's status and a past run hold it. The API server would change some numbers
-// of `result`, so a result that has one is also stored as text, in `resultJson`.
+// and lone surrogates in `result`, so a result that has one is also stored as text, in `resultJson`.
 import { jsonIn } from '#core/base/json-fields.ts';
 import { parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { parseKeepingNumbers, strictJson } from '#core/base/python-json.ts';
 import { isIntegerText, markOf, replaceNumbers } from './marked-numbers.ts';
+import { problemOfTextIn } from './unstorable-text.ts';
 
 export interface ResultFields {
   readonly result?: unknown;
@@ -20,7 +21,7 @@ export function resultFieldsOf(text: JsonText): ResultFields {
     // A string keeps the digits of an integer that the API server would round.
     return isIntegerText(number) || !Number.isFinite(Number(number)) ? number : undefined;
   });
-  return isExact ? { result } : { result, resultJson: text };
+  return isExact && problemOfTextIn(result) === undefined ? { result } : { result, resultJson: text };
 }
 
 /** What the last task returned. Undefined if the result is not shown. */

@@ -175,9 +175,7 @@ export const workflowStatusSchema = z
       .string()
       .max(limits.shownResultBytes)
       .exactOptional()
-      .describe(
-        'The exact result as JSON text. Set only if result cannot hold one of its numbers, such as 2.0 or NaN.',
-      ),
+      .describe('The exact result as JSON text. Set only if result cannot hold one of its values, such as 2.0 or NaN.'),
     sealedResult: z
       .string()
       .max(16 * limits.shownResultBytes)

@@ -9,6 +9,7 @@ test.each([
   ['[18446744073709551615]', '["18446744073709551615"]'],
   ['[NaN,-Infinity]', '["NaN","-Infinity"]'],
   ['[1e400]', '["1e400"]'],
+  [String.raw`["a\udc80"]`, String.raw`["a\udc80"]`],
 ])('the result %s, which the API server would change, is also stored as text', (text, shown) => {
   const { result, resultJson } = resultFieldsOf(text as JsonText);
   expect({ result: stringifyJson(result), resultJson }).toEqual({ result: shown, resultJson: text });
