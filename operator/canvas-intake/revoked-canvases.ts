@@ -15,7 +15,7 @@ import { revokedOutcome } from './read-canvas.ts';
 /** The maximum number of remembered ids. Celery's workers have this limit too. */
 const maxRevokedIds = 50_000;
 
-type Deps = Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'log' | 'engines' | 'nowMs'>;
+type Deps = Pick<ControllerDeps, 'reflectors' | 'canvasRuns' | 'log' | 'engines' | 'nowMs' | 'sealKeys'>;
 /** Gets the names that the runs of revoked ids have, if they exist. */
 type Listener = (namespace: string, names: readonly string[]) => void;
 
