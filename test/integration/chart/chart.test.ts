@@ -374,10 +374,13 @@ describe("the chart's admission policies", () => {
     await kubectl(['label', `${role}s.arpeggio.dev`, 'a', 'team=ml', '--as=author']);
   });
 
-  test('leave the CRDs and their objects in place when `helm uninstall` removes the chart', async () => {
+  test('leave the CRDs, their objects and the key of sealed Workflows in place when `helm uninstall` removes the chart', async () => {
+    const keySecret = ['secret', 'arpeggio-operator-key', '-n', namespace];
+    await kubectl(['patch', ...keySecret, '-p', '{"data":{"key":"a2V5"}}']);
     await helm('uninstall', 'arpeggio', '--namespace', namespace);
     expect(await kubectl(['get', 'awf', 'frozen', '-o', 'name'])).toBe('workflow.arpeggio.dev/frozen\n');
     await install();
     expect(await kubectl(['get', 'awf', 'frozen', '-o', 'name'])).toBe('workflow.arpeggio.dev/frozen\n');
+    expect(await kubectl(['get', ...keySecret, '-o', 'jsonpath={.data.key}'])).toBe('a2V5');
   });
 });
