@@ -13,6 +13,7 @@ import {
   type CanvasTestClient,
 } from '../../support/runs/canvas-client.ts';
 import { startTestDataApi } from '../../support/data-api.ts';
+import { readUnsealed } from '../../support/runs/unseal.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
@@ -127,7 +128,9 @@ describe.concurrent('a canvas whose workers send each next step themselves', () 
     expect(JSON.stringify(past)).not.toContain('sesame');
     expect(alike(past)).toEqual(alike(await pastOf(usual)));
     expect(await arpeggio('promote', small)).toMatchObject({ code: 0 });
-    expect(await lab.untilState(nameOf(small), 'Succeeded')).toMatchObject({ result: 'open', done: 3 });
+    await lab.untilState(nameOf(small), 'Succeeded');
+    const { status } = await readUnsealed(lab.cluster.api, 'shown', nameOf(small));
+    expect(status).toMatchObject({ result: 'open', done: 3 });
   });
 
   test('keeps showing its progress while it is being cancelled, and can be retried afterwards', async ({ expect }) => {
