@@ -22,6 +22,8 @@ import { borrowCluster, type BorrowedCluster } from '../../support/shared-cluste
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 
 const MIB = 1024 ** 2;
+/** The worker runs in no pod of the pool, so its results belong to no release. */
+const cache = { ttl: '1h', sameImage: false };
 
 let cluster: BorrowedCluster;
 let redis: RunningRedis;
@@ -120,7 +122,7 @@ test('large results are deleted from the object store once their Workflow and it
 });
 
 test('a large cached result outlives its Workflow, and is deleted when neither its cache entry nor a Workflow needs it', async () => {
-  const spec = { task: 'make_text', args: [3], cache: { ttl: '1h' } };
+  const spec = { task: 'make_text', args: [3], cache };
   /** The value of a plain Workflow shows that the operator has looked since. */
   const untilSwept = async (name: string): Promise<void> => {
     const plain = await space.run(name, { task: 'make_text', args: [1] });
@@ -150,7 +152,7 @@ test('a map whose results are cached in the object store computes only the chang
   const specOf = (items: readonly number[]): object => ({
     defaultQueue: 'small',
     chain: [
-      { map: { task: 'make_vectors', over: items, args: [length], batch, cache: { ttl: '1h' } } },
+      { map: { task: 'make_vectors', over: items, args: [length], batch, cache } },
       { task: 'check_vectors', args: [items, Date.now()] },
     ],
   });
