@@ -63,7 +63,7 @@ async function open() {
   };
   release(first);
   startPod('old');
-  return { world, route, edit, release, startPod, stopPod, start, work, run };
+  return { world, seen, route, edit, release, startPod, stopPod, start, work, run };
 }
 
 test('a sent canvas keeps `sameImage: false` when it is stored, in a format that 0.9.0 refuses as newer', () => {
@@ -131,6 +131,24 @@ describe('a cached result', () => {
     await run('old', { ...price, args: [8] });
     stopPod('old');
     expect([await run('unused'), await run('new', { ...price, args: [8] })]).toEqual(['new', 'new']);
+  });
+
+  test.each([
+    ['a pool that was since deleted and created again', '2027-01-01T00:00:00Z', 'new'],
+    ['its own pool', '2027-01-03T00:00:00Z', 'stopping'],
+  ])('of a terminating pod of %s, created at %s, leaves the next call to the %s pod', async (_, createdAt, pod) => {
+    const { seen, stopPod, startPod, run } = await open();
+    stopPod('old');
+    const { metadata } = seen.deployments.get('n/shop') as Deployment;
+    // The pods of a Deployment's first release have no annotation that names it.
+    seen.deployments.put({
+      metadata: { ...metadata, resourceVersion: 'x', creationTimestamp: '2027-01-02T00:00:00Z' },
+    });
+    const times = { creationTimestamp: createdAt, deletionTimestamp: '2027-01-04T00:00:00Z' };
+    seen.pods.put({ metadata: { name: 'stopping', namespace: 'n', labels: { [poolLabel]: 'shop' }, ...times } });
+    startPod('new');
+    await run('stopping');
+    expect(await run('new')).toBe(pod);
   });
 
   test.each([{}, { batch: 2 }])('is never in one list with results of another release: %j', async (batch) => {
