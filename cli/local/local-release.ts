@@ -13,14 +13,14 @@ import { readTaskImports } from './task-modules.ts';
 const sessionVariable = /^(_|OLDPWD|SHLVL|WINDOWID|(npm|SSH|TERM|ITERM|TMUX|VSCODE|XDG_SESSION)(_.*)?)$/;
 
 /**
- * The release is a digest of the project's source files, its lock files and the environment. With `replays`, results
- * may come from a cluster (`--from`), and so belong to no local release.
+ * The release is a digest of the project's source files, its lock files, its `.env` files and the environment. With
+ * `replays`, results may come from a cluster (`--from`), and so belong to no local release.
  */
 export async function readLocalRelease({ modules, python }: TaskSources, replays: boolean): Promise<TaskReleases> {
   const files = [
     ...(modules.length === 0 ? [] : await moduleFilesOf(modules)),
     ...(python === undefined ? [] : pythonFilesOf(python)),
-    ...globSync(['*.lock', '*-lock.*', 'requirements*.txt']),
+    ...globSync(['*.lock', '*-lock.*', 'requirements*.txt', '.env*']),
   ];
   const variables = Object.entries(process.env).filter(([name]) => !sessionVariable.test(name));
   const hash = createHash('sha256').update(JSON.stringify([python, variables.map(String).toSorted()]));
@@ -45,6 +45,6 @@ function pythonFilesOf({ app, files }: PythonTarget): readonly string[] {
   return folders.flatMap((folder) => {
     const exclude = (path: string): boolean =>
       basename(path) === 'node_modules' || existsSync(resolve(folder, path, 'pyvenv.cfg'));
-    return globSync('**/*.py', { cwd: resolve(folder), exclude }).map((path) => resolve(folder, path));
+    return globSync(['**/*.py', '**/.env*'], { cwd: resolve(folder), exclude }).map((path) => resolve(folder, path));
   });
 }

@@ -59,21 +59,25 @@ describe('`arpeggio run` with the example Workflows', () => {
     rmSync(folder, { recursive: true });
   });
 
-  test('the entries of `--cache-file` end with an edit of an imported file or a variable, unless they have a version', async () => {
+  test('the entries of `--cache-file` end with an edit of an imported file, a variable or `.env`, unless they have a version', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cache-'));
     const source =
-      "import { tax } from './tax.mjs';\nexport const gross = (net) => net + tax + Number(process.env.FEE);";
+      "import { tax } from './tax.mjs';\nprocess.loadEnvFile();\n" +
+      'export const gross = (net) => net + tax + Number(process.env.FEE) + Number(process.env.TIP);';
     writeFileSync(join(folder, 'prices.mjs'), source);
     const gross = { task: 'gross', args: [100] };
     const group = [{ ttl: '1h' }, { ttl: '1h', version: '1' }].map((cache) => ({ ...gross, cache }));
     const argv = ['run', '-', '-t', join(folder, 'prices.mjs'), '--cache-file', join(folder, 'cache')];
-    const runWith = async (tax: number, FEE: string): Promise<unknown> => {
+    const runWith = async (tax: number, FEE: string, tip = 0): Promise<unknown> => {
       writeFileSync(join(folder, 'tax.mjs'), `export const tax = ${tax};`);
-      return JSON.parse((await startCli(argv, { stdin: workflow({ group }), env: { ...process.env, FEE } }).ended).out);
+      writeFileSync(join(folder, '.env'), `TIP=${tip}`);
+      const options = { stdin: workflow({ group }), env: { ...process.env, FEE }, cwd: folder };
+      return JSON.parse((await startCli(argv, options).ended).out);
     };
     expect(await runWith(10, '0')).toEqual([110, 110]);
     expect(await runWith(20, '0')).toEqual([120, 110]);
     expect(await runWith(20, '1')).toEqual([121, 110]);
+    expect(await runWith(20, '1', 2)).toEqual([123, 110]);
     rmSync(folder, { recursive: true });
   });
 
