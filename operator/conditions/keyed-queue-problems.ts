@@ -69,10 +69,14 @@ export function findHeaderWarnings(spec: KeyedSpec, keyQueues: HeaderFacts | und
   const [first, ...others] = separatedTasks(spec.unique ?? [], keyQueues);
   if (first === undefined) return [];
   const more = others.length === 0 ? '' : ' (status.separatedByHeader lists more tasks)';
+  // A key path cannot name a member of `baggage`, which is one string.
+  const asKey = /^baggage\./i.test(first.header)
+    ? 'send it in a header of its own too, and use that as perKey.key'
+    : 'use it as perKey.key instead';
   const message =
     `equal calls of ${first.task} are not deduplicated, because their header ${first.header} differs${more}. ` +
     'If that header does not affect the result, add it to ignoreHeaders. If it identifies a tenant or user, ' +
-    'use it as perKey.key instead, which clears this warning';
+    `${asKey}, which clears this warning`;
   return [{ reason: 'HeaderPreventsMerging', message }];
 }
 

@@ -12,3 +12,11 @@ test.each([
     expect(findHeaderWarnings({ unique: [{ task: 'a' }] }, lines).map(({ reason }) => reason)).toEqual(reasons);
   },
 );
+
+test.each([
+  ['tenant', 'use it as perKey.key'],
+  ['baggage.tenant', 'send it in a header of its own too'],
+])('the warning about the header %s suggests a key that a path can name: %s', (header, advice) => {
+  const lines = { separatedByHeader: { a: { header, calls: 20 } } };
+  expect(findHeaderWarnings({ unique: [{ task: 'a' }] }, lines)[0]?.message).toContain(advice);
+});
