@@ -262,7 +262,7 @@ spec:
                       message: must be a duration like 90s, 1h30m or 7d
                   nullable: true
                 cache:
-                  description: Reuse the result of an equal call. The task does not run if a call with the same task name, cache.version and arguments has succeeded in this namespace. Concurrent equal calls run once.
+                  description: Reuse the result of an equal call. The task does not run if a call with the same task name, queue, headers, cache.version and arguments has succeeded. Concurrent equal calls run once.
                   type: object
                   properties:
                     ttl:

@@ -83,8 +83,8 @@ export type ScalarOption = Exclude<keyof typeof executionFields, 'retry'>;
 export const cacheField = cacheSchema
   .exactOptional()
   .describe(
-    'Reuse the result of an equal call. The task does not run if a call with the same task name, cache.version ' +
-      'and arguments has succeeded in this namespace. Concurrent equal calls run once.',
+    'Reuse the result of an equal call. The task does not run if a call with the same task name, queue, headers, ' +
+      'cache.version and arguments has succeeded. Concurrent equal calls run once.',
   );
 
 /** How a task receives and returns large data. Like `cache`, these fields are for regular steps only. */

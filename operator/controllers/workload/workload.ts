@@ -157,7 +157,6 @@ class WorkloadController implements Controller {
     return new Set(names.flatMap((name) => taskQueues.get(`${namespace}/${name}`) ?? []).map(wireNameOf));
   }
 
-  /** Undefined if the operator's role is that of a release before 0.9.0, which may not list Services. */
   async #servicesOf(watch: Watch, namespace: string, labels: Readonly<Record<string, string>>): Promise<string[]> {
     const { client, nowMs, term } = this.#deps;
     const known = watch.servicesListed;

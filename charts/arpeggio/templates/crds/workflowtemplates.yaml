@@ -202,7 +202,7 @@ spec:
                   description: The longest wait for a worker. An attempt that has not started this long after it became due fails with WaitLimitExceeded.
                   x-kubernetes-preserve-unknown-fields: true
                 cache:
-                  description: Reuse the result of an equal call. The task does not run if a call with the same task name, cache.version and arguments has succeeded in this namespace. Concurrent equal calls run once.
+                  description: Reuse the result of an equal call. The task does not run if a call with the same task name, queue, headers, cache.version and arguments has succeeded. Concurrent equal calls run once.
                   type: object
                   properties:
                     ttl:
