@@ -61,9 +61,16 @@ const binaryTypeError = /Object of type (ndarray|memmap|bytearray|Tensor|bool_?|
 const binaryAdvice =
   'to return NumPy arrays and numbers, set binary: true on the step; for a tensor, return its numpy()';
 
+/**
+ * Celery ends the message of MaxRetriesExceededError with the task's arguments (celery/app/task.py, `retry`), and a
+ * ChordError quotes that message. Those who read the status may not be allowed to read the arguments.
+ */
+const argumentsOfRetry = /(Can\\?'t retry \S+\[.*?\]) args:.*/s;
+
 /** For a time limit, Celery's message is only the number of seconds (celery/worker/request.py, `on_timeout`). */
 function readableMessageOf({ type, module, message }: ParsedError): string {
   if (type === 'EncodeError' && binaryTypeError.test(message)) return `${message}; ${binaryAdvice}`;
   const isSeconds = module === 'billiard.exceptions' && type === 'TimeLimitExceeded' && /^\d+(\.\d+)?$/.test(message);
-  return isSeconds ? `the task ran longer than its time limit of ${message} s, and was terminated` : message;
+  if (isSeconds) return `the task ran longer than its time limit of ${message} s, and was terminated`;
+  return message.replace(argumentsOfRetry, '$1');
 }

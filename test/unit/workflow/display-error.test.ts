@@ -32,6 +32,26 @@ describe('when a task has raised an exception, the status of its Workflow', () =
         'the step; for a tensor, return its numpy()',
     },
     {
+      why: 'no arguments of a task that has used its retries',
+      failure: raised(
+        'celery.exceptions',
+        'MaxRetriesExceededError',
+        "Can't retry log_in[7] args:('ada',) kwargs:{'pin': 1}",
+      ),
+      type: 'MaxRetriesExceededError',
+      message: "Can't retry log_in[7]",
+    },
+    {
+      why: 'no arguments in an error that quotes such an error',
+      failure: raised(
+        'celery.exceptions',
+        'ChordError',
+        String.raw`7 raised Error('Can\'t retry log_in[7] args:[1] kwargs:{}')`,
+      ),
+      type: 'ChordError',
+      message: String.raw`7 raised Error('Can\'t retry log_in[7]`,
+    },
+    {
       why: 'parts of a second',
       failure: raised('billiard.exceptions', 'TimeLimitExceeded', 1.5),
       type: 'TimeLimitExceeded',
