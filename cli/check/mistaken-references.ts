@@ -12,8 +12,11 @@ import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 /** The kind of object in which each reference is replaced. `$result` is replaced in all. */
 const onlyIn: Readonly<Record<string, string>> = { [parameterKey]: 'WorkflowTemplate', [scheduleKey]: 'CronWorkflow' };
 
-/** The start of an expression in Argo and Airflow (`{{`), Tekton (`$(`), GitHub Actions (`${{`) or a shell (`${`). */
-const opening = String.raw`(?:\{\{=?|\$\(|\$\{)\s*`;
+/**
+ * The start of an expression in Argo and Airflow (`{{`), Tekton (`$(`), GitHub Actions (`${{`) or a shell (`${`). After
+ * Argo's `{{=`, a reference may also be the argument of a function.
+ */
+const opening = String.raw`(?:\{\{(?:=(?:[^{}]*?[^\w.{}])??)?|\$\(|\$\{)\s*`;
 const name = String.raw`(?:\.|\[['"])(?<name>[A-Za-z][\w-]*)(?:['"]\])?`;
 
 interface TextPattern {
@@ -34,7 +37,7 @@ const textPatterns: readonly TextPattern[] = [
   { key: namedResultKey, pattern: expression(String.raw`(?:steps|tasks|needs|jobs)${name}\.(?:output|result)s?\b`) },
   { key: namedResultKey, pattern: expression(String.raw`\w+\.xcom_pull\((?:task_ids=)?["']?(?<name>[\w-]*)`) },
   { key: parameterKey, pattern: expression(String.raw`(?:inputs|workflow)\.param(?:eter)?s${name}`) },
-  { key: parameterKey, pattern: new RegExp(String.raw`\$\(params${name}(?:\[\*\])?\)`, 'g') },
+  { key: parameterKey, pattern: new RegExp(String.raw`\$\((?:tt\.)?params${name}(?:\[[*\d]+\]|\.[\w-]+)?\)`, 'g') },
   {
     key: parameterKey,
     pattern: new RegExp(String.raw`\$\{\{\s*(?:inputs|parameters|matrix|vars|env|secrets|github)${name}`, 'g'),
@@ -45,6 +48,15 @@ const textPatterns: readonly TextPattern[] = [
   { key: namedResultKey, pattern: wholeText, needsKnownName: true },
   { key: parameterKey, pattern: wholeText, needsKnownName: true },
 ];
+
+/** Variables of Argo and Tekton for which no reference exists. */
+const engineVariables = [
+  /\{\{=?\s*(?:workflow\.(?:name|namespace|uid|status|failures|duration|creationTimestamp|outputs)|inputs\.(?:parameters|artifacts))\b/,
+  /\$\((?:context\.(?:pipeline|task)(?:Run|Task)?\.[\w-]+|(?:workspaces|results)\.[\w-]+\.path|tasks\.status)\)/,
+];
+
+/** A loop of Handlebars or Jinja has an `item` of its own. */
+const itemOutsideLoop = /^(?!.*\{(?:\{#|%)).*\{\{\s*item(?:\.[\w.-]+)?\s*\}\}/s;
 
 /** Keys that are not misspellings, but other words for a reference. */
 const synonyms = [
@@ -102,14 +114,15 @@ function userValuesIn(located: Located, isUserValue: boolean): readonly Located[
 function mistakeInText(text: string, path: string, scope: Scope): string | undefined {
   if (!/[{$]/.test(text)) return undefined;
   const problem = 'the task would get this text as it is, because nothing is substituted inside a string';
-  if (/^\{\{\s*item(\.[\w.]+)?\s*\}\}$/.test(text) && path.includes('.map.'))
-    return `${problem}; a map passes its item as the first argument, so remove this`;
+  if (path.includes('.map.') && itemOutsideLoop.test(text))
+    return `${problem}; a map passes its item as the first argument, so use that in the task`;
   for (const { pattern, key, needsKnownName } of textPatterns) {
     const names = Array.from(text.matchAll(pattern), ({ groups }) => groups?.['name'] ?? '');
     const found = names.find((each) => needsKnownName !== true || scope.names[key]?.has(each) === true);
     if (found !== undefined) return `${problem}; ${adviceFor(key, found, scope)}`;
   }
-  return undefined;
+  const isVariable = engineVariables.some((pattern) => pattern.test(text));
+  return isVariable ? `${problem}; Arpeggio has no such variable, so pass the value itself` : undefined;
 }
 
 function mistakeInObject(value: unknown, scope: Scope): string | undefined {

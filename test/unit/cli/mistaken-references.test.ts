@@ -22,6 +22,7 @@ describe('`arpeggio check` warns of a mistaken reference, and names the form tha
     ['{{steps.day.outputs.result}}', '{$result: day}'],
     ['exports/{{ tasks.other-day.outputs.parameters.date }}.csv', '{$result: other-day}'],
     ["{{=steps['day'].outputs.result}}", '{$result: day}'],
+    ["{{=jsonpath(steps.day.outputs.result, '$.date')}}", '{$result: day}'],
     ['$(tasks.day.results.date)', '{$result: day}'],
     ['${{ needs.day.outputs.date }}', '{$result: day}'],
     ['${steps.day}', '{$result: day}'],
@@ -36,6 +37,8 @@ describe('`arpeggio check` warns of a mistaken reference, and names the form tha
     ['{{inputs.parameters.size}}', '{$parameter: size}'],
     ['{{workflow.parameters.rows}}', '{$parameter: rows}'],
     ['$(params.rows)', '{$parameter: rows}'],
+    ['$(params.sizes[0])', '{$parameter: sizes}'],
+    ["{{=1 + asInt(inputs.parameters['size'])}}", '{$parameter: size}'],
     ['${{ inputs.size }}', '{$parameter: size}'],
     ['{{ params.rows }}', '{$parameter: rows}'],
     ['${rows}', '{$parameter: rows}'],
@@ -56,6 +59,7 @@ describe('`arpeggio check` warns of a mistaken reference, and names the form tha
     ['spec.kwargs."to whom".list[0]', 'Workflow', { task: 'send', kwargs: { 'to whom': { list: [text] } } }],
     ['spec.map.over[1]', 'Workflow', { map: { task: 'send', over: [1, text] } }],
     ['spec.map.args[0]', 'Workflow', { map: { task: 'send', over: [1], args: ['{{item}}'] } }],
+    ['spec.map.args[0]', 'Workflow', { map: { task: 'send', over: [1], args: ['page-{{item.number}}.html'] } }],
     ['spec.template.parameters.day', 'Workflow', call],
     ['spec.workflow.template.parameters.day', 'CronWorkflow', { schedule: '0 0 * * *', workflow: call }],
     [
@@ -68,6 +72,20 @@ describe('`arpeggio check` warns of a mistaken reference, and names the form tha
   ])('at %s of a %s', (path, kind, spec) => {
     expect(findingsOf(kind, spec)).toContainEqual(expect.stringContaining(`warning: ${path}: the task would get`));
   });
+});
+
+test.each([
+  'exports/{{workflow.uid}}.csv',
+  '{{inputs.artifacts.rows.path}}',
+  '$(context.pipelineRun.name)',
+  '$(workspaces.exports.path)/a',
+])('`arpeggio check` warns that nothing replaces the variable in %s', (argument) => {
+  expect(findingsOfArgument(argument)).toEqual([expect.stringContaining('Arpeggio has no such variable')]);
+});
+
+test("`arpeggio check` does not take the item of a text template's loop for that of the map", () => {
+  const args = ['{% for item in cart %}{{ item.name }}{% endfor %}'];
+  expect(findingsOf('Workflow', { map: { task: 'send', over: [1], args } })).toEqual([]);
 });
 
 test.each<unknown>([
