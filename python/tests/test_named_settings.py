@@ -113,6 +113,8 @@ def test_a_worker_reports_overridden_unknown_and_ineffective_celery_settings(pod
         ({'task_acks_late': False}, None, None, False, {}),
         ({'CELERY_ACKS_LATE': False}, None, None, False, {}),
         ({'CELERY_TASK_ACKS_LATE': False}, 'CELERY', None, False, {}),
+        ({'CELERY_TASK_ACKS_LATE': False}, None, None, False, {}),
+        ({'CELERY_TASK_ACKS_LATE': True}, None, None, True, {}),
         ({'CELERY_ACKS_LATE': False}, 'CELERY', None, False, {}),
         ({'task_annotations': {'*': {'acks_late': False}}}, None, None, False, {}),
         ({'task_acks_late': False}, None, 'Late', True, {REPLACED: ['task_acks_late']}),

@@ -42,7 +42,9 @@ def replaced_in(conf: Settings, in_pool: Mapping[str, Any]) -> set[str]:
 
 
 def asks_for_early_acks(conf: Settings) -> bool:
-    return _is_own(conf, 'task_acks_late') and not conf.task_acks_late
+    # Without a namespace Celery does not read this spelling, but its default does what the app asked for.
+    is_spelt_for_django = any(each.get('CELERY_TASK_ACKS_LATE') is False for each in conf.maps[:-1])
+    return (is_spelt_for_django or _is_own(conf, 'task_acks_late')) and not conf.task_acks_late
 
 
 def notices_of(app: Celery, pod: Pod, replaced: set[str], app_acks_late: bool) -> dict[str, list[str]]:
