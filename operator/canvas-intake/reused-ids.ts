@@ -127,7 +127,7 @@ export async function isSuperseded(run: KubeObject, results: Pick<ResultStore, '
   const [log] = await readReuseLogs(results, [taskId]);
   if (log === undefined) return false;
   const number = runNumberIn(run.metadata.name, taskId) ?? 1;
-  // A client that sends directly to the workers takes the name without a number again once it is free.
+  // A client of 0.9.0 that sends directly to the workers takes the name without a number again once it is free.
   if (number === 1) return log.first === (run.metadata.annotations?.[canvasAnnotations.sendId] ?? '');
   return number < (log.runs[0]?.number ?? 0);
 }

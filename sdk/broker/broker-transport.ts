@@ -70,12 +70,14 @@ class BrokerTransport implements Transport {
   async send(sending: Sending): Promise<void> {
     const facts = { canvasQueue: this.#canvasQueue, servesHighestFirst: this.#rabbit !== undefined, nowMs: Date.now() };
     const message = messageOf(sending, facts);
-    // `get` must not return the outcome of an earlier run with this id. A template starts only once for each id.
-    if (sending.isIdChosen === true && message.isForOperator && !('template' in sending.what)) {
+    // A template starts only once for each id.
+    const mayReuseId = sending.isIdChosen === true && message.isForOperator && !('template' in sending.what);
+    if (mayReuseId) {
+      // `get` must not return the outcome of an earlier run.
       this.#reads.flush();
       await this.#resultsRedis.withErrorDetail(this.#store.forget([sending.id], { onlyEnded: true }));
     }
-    if (!message.isForOperator || !(await this.#direct.send(message))) await this.#publish(message);
+    if (!message.isForOperator || !(await this.#direct.send(message, mayReuseId))) await this.#publish(message);
   }
 
   async signal(sending: SignalSending): Promise<undefined> {

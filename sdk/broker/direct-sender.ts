@@ -47,7 +47,7 @@ export class DirectSender {
    * Resolves to false if nothing was sent, because the canvas has to go to the operator. Rejects if the queue has
    * `spec.leaving`: unlike Celery, this client cannot run a canvas without Arpeggio.
    */
-  async send({ draft, text, queue }: ClientMessage): Promise<boolean> {
+  async send({ draft, text, queue }: ClientMessage, mayReuseId: boolean): Promise<boolean> {
     const direct = await this.#direct();
     if (direct === undefined) return false;
     if (direct === 'Leaving')
@@ -55,6 +55,8 @@ export class DirectSender {
         `no TaskQueue accepts canvases on the queue ${queue} of this broker, because kubectl arpeggio leave has ` +
           'closed it; kubectl arpeggio leave --undo opens it again',
       );
+    // An earlier run with this id may have become a Workflow. Only the operator can see that it still has the name.
+    if (mayReuseId) return false;
     const { planner, records } = direct;
     const uid = canvasRunUidOf(planner.rule.uidTag, randomUUID());
     const servesHighestFirst = this.#ports.connection.amqp !== undefined;

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { chain, Client } from '../../../sdk/client-api.ts';
@@ -120,6 +120,27 @@ canvas.freeze()
 print(json.dumps([canvas.apply_async().get(timeout=60) for _ in range(3)]))`);
       expect(shown).toEqual([1, 2, 3]);
     });
+  });
+
+  test('does not take the name of an earlier run that has become a Workflow', async () => {
+    const [ruleKey = ''] = await site.brokerKeys.keys('*arp:traffic:direct:driven');
+    await expect.poll(() => site.brokerKeys.hget(ruleKey, 'routes')).toContain('"sync"');
+    // A new client has not cached an earlier rule, which would keep it from sending to the workers.
+    const client = new Client({ ...connection, canvasQueue: 'driven' });
+    onTestFinished(() => client.close());
+    const sync = client.task('sync', { queue: 'celery' });
+    const taskId = 'account/promoted';
+    const name = workflowNameOf(taskId);
+    const first = await chain(sync.s(1), sync.s()).applyAsync([], { taskId });
+    await first.get({ timeout: 60 });
+    await site.stored.records.request(name, 'Workflow');
+    await expect.poll(async () => (await site.objects()).map(({ metadata }) => metadata.name)).toContain(name);
+    await expect.poll(() => site.store.read(name)).toBeUndefined();
+    await first.forget();
+    const second = await chain(sync.s(2), sync.s()).applyAsync([], { taskId });
+    expect(await second.get({ timeout: 60 })).toBe(2);
+    expect(await site.store.read(name)).toBeUndefined();
+    expect(await site.store.newestNumberOf(taskId)).toBe(2);
   });
 
   test('starts a template only once', async () => {
