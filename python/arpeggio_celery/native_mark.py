@@ -10,6 +10,7 @@ from typing import Any
 
 from .canvas_queue import RUN_TASK
 from .steps import OWN_OPTION, Options, operator_setting_in
+from .unsupported import UnsupportedCanvas
 
 FOLLOWERS = ('chain', 'chord', 'link', 'link_error')
 # A result backend that cannot count a chord's header uses this task, which gets the group's id and the body.
@@ -33,6 +34,9 @@ def _marked(found: Any) -> Any:
         return [_marked(each) for each in found]
     if not isinstance(found, dict) or 'task' not in found:
         return found
+    setting = operator_setting_in(found.get('options') or {})
+    if setting:
+        raise UnsupportedCanvas(f'{setting} needs the operator, but this is a part of a canvas that runs natively')
     # `clone` and `copy` would rebuild a chain, group or chord, which changes some of them.
     twin = dict.__new__(type(found))
     dict.update(twin, found, options={**(found.get('options') or {}), OWN_OPTION: False})

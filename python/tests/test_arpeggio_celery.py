@@ -589,6 +589,8 @@ def test_a_finally_option_that_cannot_be_honoured_raises_an_error_and_nothing_is
         ('(a | b.set(arpeggio=False)).set(arpeggio=settings).delay()', arpeggio_celery.UnsupportedCanvas),
         ('(a.set(arpeggio=settings) | b)()', TypeError),
         ('a.type.apply_async(arpeggio=settings)', TypeError),
+        ('a.type.apply_async(link=(b | c).set(arpeggio=settings))', arpeggio_celery.UnsupportedCanvas),
+        ('(a.set(arpeggio=False) | b.set(arpeggio=settings))()', arpeggio_celery.UnsupportedCanvas),
     ],
 )
 def test_a_setting_that_celery_would_ignore_raises_an_error_and_nothing_is_sent(app, settings, source, error):
