@@ -64,19 +64,17 @@ export function describeStoredRun(stored: { title?: unknown; shape?: unknown; ta
   });
 }
 
-/** Whether the name was generated from the id of a sent canvas, and so says nothing about the run. */
-function isGeneratedName(name: string): boolean {
-  return /^canvas-[\da-f]{8}[-\da-f]{28,32}$/.test(name);
-}
+/** A name that was generated from the id of a sent canvas says nothing about the run. A reused id adds a number. */
+const generatedName = /^(canvas-[\da-f]{8})(?:(?:-[\da-f]{4}){3}-[\da-f]{12}|[\da-f]{32})(-\d+)?$/;
 
 /** The text that identifies a run to a person. Undefined if its name does that. */
 export function headingOf(name: string, { title, shape }: RunDescription): string | undefined {
-  return title ?? (isGeneratedName(name) ? shape : undefined);
+  return title ?? (generatedName.test(name) ? shape : undefined);
 }
 
-/** Cuts a generated name after the first group of digits, which is enough to tell runs apart. */
+/** Cuts a generated name after the first group of digits. That and the number of a later run tell runs apart. */
 export function shortRunName(name: string): string {
-  return isGeneratedName(name) ? name.slice(0, 'canvas-'.length + 8) : name;
+  return name.replace(generatedName, '$1$2');
 }
 
 /** The texts of a description that a search matches. */
