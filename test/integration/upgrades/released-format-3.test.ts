@@ -358,8 +358,8 @@ show(seen)`;
           const app = new Client(options);
           const [add, square, fail, gate] = ['add', 'square', 'fail', 'gate'].map((name) => app.task(name, { queue }));
           const outcome = async (sent) => (await sent).get({ timeout: 90 }).catch((error) => error.type ?? String(error));
-          // The id of a run from before the upgrade starts nothing. The canvases behind it show that it was read.
-          if (way === 0) await chain(gate.s('repeated'), add.s()).applyAsync([], { taskId: '${runIds.ended}' });
+          // The id of a run from before the upgrade starts another run, and leaves that one as it is.
+          if (way === 0) await chain(add.s(1, 1), add.s()).applyAsync([], { taskId: '${runIds.ended}' });
           const a = add.s(1, 2).named('a').set({ cache: { ttl: 60 } });
           const stopped = await chain(gate.s('stopped-' + way), add.s()).delay();
           while ((await stopped.state) !== 'PROGRESS') await new Promise((resolve) => setTimeout(resolve, 100));
