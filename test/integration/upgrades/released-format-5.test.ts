@@ -234,7 +234,8 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
         expect(await endOf(name)).toMatchObject({ state: 'Failed', failures: [{ type: 'RangeError' }] });
         lab.open(named('failing'));
         await lab.patch(name, { retryFailed: 1 });
-        expect(await lab.untilState(name, 'Succeeded')).toMatchObject({ result: [named('failing')] });
+        expect(await lab.untilState(name, 'Succeeded')).not.toHaveProperty('result');
+        await expect.poll(() => resultOf(connection, 'failing'), patiently).toEqual([named('failing')]);
       });
 
       test('a canvas whose workers send each next step themselves can be cancelled', async () => {
