@@ -7,12 +7,12 @@ export const resultFamilies: readonly KeyFamily[] = [
     keys: ['celery-task-meta-<id>'],
     holds:
       "A task's result. Some of these keys instead hold a worker's latest report that a step of a run has " +
-      'started or ended',
+      'started or ended, or the list of the runs of a reused task id',
     owner: 'a task',
     lifetime:
       '`result_expires`, by default a day. [Results needed to retry a Workflow written in ' +
       "YAML](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, and workers' reports 15 s " +
-      'to 7 days',
+      'to 7 days. The list lasts 30 days',
     cap: 'none',
     deletedBy: "Redis, or `forget()`. The operator deletes workers' reports, duplicates and ignored results",
     lingerSeconds: days,
