@@ -49,7 +49,7 @@ class PreparedSending:
         self._sending = sending
         self._broker = broker
         self._lists: RedisLists | None = None
-        # By task id, the options of the prepared signatures whose original calls are being sent.
+        # By task id, the options of the prepared signatures whose original calls have no message yet.
         self._in_hooks: dict[str, dict[str, Any]] = {}
 
     def apply_async(
@@ -102,6 +102,13 @@ class PreparedSending:
         self._in_hooks[task_id] = sig.options
         try:
             return apply(call, args, kwargs, **given)
+        except TypeError:
+            # Celery checks a call's arguments before it sends it. The step before has claimed its success by now, and
+            # would run again for its value. So the wrong call fails in its own worker, as it does without hooks.
+            # A chord's body gets no parent here, and Celery fails it itself.
+            if task_id not in self._in_hooks or 'parent_id' not in given:
+                raise
+            return self._send_prepared(sig, args, kwargs, given)
         finally:
             self._in_hooks.pop(task_id, None)
 
@@ -109,7 +116,7 @@ class PreparedSending:
         send = create_sender(amqp)
 
         def send_as_recorded(producer: Producer, name: str, message: Any, *args: Any, **options: Any) -> Any:
-            prepared = self._in_hooks.get(message[0].get('id')) if self._in_hooks else None
+            prepared = self._in_hooks.pop(message[0].get('id'), None) if self._in_hooks else None
             if prepared:
                 own = {key: value for key, value in (prepared.get('headers') or {}).items() if key in KEPT_HEADERS}
                 stored = {'ignore_result': False} if own.keys() & STEP_HEADERS else {}

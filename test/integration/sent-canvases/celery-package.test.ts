@@ -20,7 +20,7 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 import { allowDirectSending } from '../../support/celery/worker-driven-pool.ts';
 import { expectComposedWorkflow, expectLimitedCanvases } from './composition-cases.ts';
-import { expectCallerToAgree, expectLimitToFollowCode, expectTerminateInDrain } from './ending-cases.ts';
+import { expectCallerToAgree, expectLimitToFollowCode, expectOneRun, expectTerminateInDrain } from './ending-cases.ts';
 
 const app = fileURLToPath(new URL('../celery/installed.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
@@ -424,11 +424,12 @@ show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in 
   });
 
   // `run-limits.test.ts` covers the remaining case: a queue with `workflowAfter` on Redis.
-  test.skipIf(isWorkerDriven && broker === 'Redis')('a canvas with a limit waits, is skipped or replaced', async () => {
-    await expectLimitedCanvases(python);
-  });
+  const testOfLimits = test.skipIf(isWorkerDriven && broker === 'Redis');
+  testOfLimits('a canvas with a limit waits, is skipped or replaced', () => expectLimitedCanvases(python));
 
   test('the caller never sees a failure that is going to be retried', () => expectCallerToAgree(python));
+
+  test('a step runs once although the next one has the wrong arguments', () => expectOneRun(python));
 
   testOfEngine('a permit is held for as long as the code of its run runs', () => expectLimitToFollowCode(python));
 

@@ -19,6 +19,13 @@ show([outcome(exit_once.si('lost')), outcome(retried('retried')), final.parent.s
   expect(shown).toEqual(['sent', 'sent', 'FAILURE']);
 }
 
+export async function expectOneRun(python: Python): Promise<void> {
+  const shown = await python(`
+error = (note.s('before mismatch') | echo.s('surplus'))().get(timeout=100, propagate=False)
+show([type(error).__name__, notes.llen('before mismatch')])`);
+  expect(shown).toEqual(['TypeError', 1]);
+}
+
 export async function expectLimitToFollowCode(python: Python): Promise<void> {
   const shown = await python(`
 def send(first, overlap):
