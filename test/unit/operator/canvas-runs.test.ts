@@ -50,7 +50,7 @@ async function operate(store: MemoryCanvasRunStore, objects = new Map<string, ob
   return runs;
 }
 
-function add(runs: CanvasRunRegistry, name: string): Promise<boolean> {
+function add(runs: CanvasRunRegistry, name: string) {
   const wanted = { metadata: { namespace: 'shop', name }, spec: { task: 'a', ttlAfterFinished: '1h' } };
   return runs.add(queueIn('shop'), { wanted, warnings: [] });
 }

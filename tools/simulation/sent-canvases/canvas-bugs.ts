@@ -39,9 +39,9 @@ function removedBeforeStored(): () => void {
     CanvasRunRegistry.prototype,
     'add',
     (add) =>
-      function (this: CanvasRunRegistry, ...args: Parameters<typeof add>): Promise<boolean> {
+      function (this: CanvasRunRegistry, ...args: Parameters<typeof add>): ReturnType<typeof add> {
         add.apply(this, args).catch(() => undefined);
-        return Promise.resolve(true);
+        return Promise.resolve('Added');
       },
   );
 }

@@ -32,14 +32,11 @@ function dropWhile(code: KubeErrorCode, done: string[]): Promise<unknown> {
   return new QueuedTasks(client, options).removeSelected(selection);
 }
 
-test('the data API still removes a task from its queue if an outdated RBAC role forbids it to read WorkerPools', async () => {
-  const done: string[] = [];
-  expect(await dropWhile('Forbidden', done)).toMatchObject({ items: [{ kind: 'QueuedTask' }] });
-  expect(done).toEqual(['taken out']);
-});
-
-test('the data API removes no task from a queue while the Kubernetes API server does not answer', async () => {
-  const done: string[] = [];
-  await expect(dropWhile('Unreachable', done)).rejects.toThrow('no pools');
-  expect(done).toEqual([]);
-});
+test.each(['Forbidden', 'Unreachable'] as const)(
+  'the data API removes no task from a queue while it cannot list the WorkerPools: %s',
+  async (code) => {
+    const done: string[] = [];
+    await expect(dropWhile(code, done)).rejects.toThrow('no pools');
+    expect(done).toEqual([]);
+  },
+);
