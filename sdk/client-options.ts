@@ -20,6 +20,8 @@ export interface KubernetesOptions {
     /** The path of a kubeconfig. */
     readonly kubeconfig?: string | undefined;
     readonly context?: string | undefined;
+    /** `false` sends without the data API. The role `view` then reads arguments and results. Default: `true`. */
+    readonly seal?: boolean | undefined;
   };
 }
 

@@ -1,4 +1,4 @@
-// Serves the SealRequest resource of the data API. `resubmit` uses it to seal the copy of a run that an app sent, whose
+// Serves the SealRequest resource of the data API. `resubmit` and the TypeScript client use it to seal a run whose
 // arguments the role `view` could otherwise read. The caller then creates the Workflow with its own permissions.
 import { randomInt } from 'node:crypto';
 import { fieldsOf, stringOf } from '#core/base/json-fields.ts';
@@ -51,9 +51,17 @@ export class SealRequests implements ServedResource<SealRequest> {
 
   async create(namespace: string, body: string): Promise<SealRequest> {
     const given = fieldsOf(parseJson(body));
-    const name = nameIn(fieldsOf(given['metadata']));
+    const { annotations, ...identity } = fieldsOf(given['metadata']);
+    const name = nameIn(identity);
     const spec = await this.#resolve(namespace, fieldsOf(given['spec']));
-    const metadata = { name, namespace, uid: '', creationTimestamp: null, labels: {} };
+    const metadata = {
+      name,
+      namespace,
+      uid: '',
+      creationTimestamp: null,
+      labels: {},
+      annotations: fieldsOf(annotations),
+    };
     const request: SealRequest = { apiVersion: dataApiGroupVersion, kind: this.kind, metadata, spec };
     try {
       return await sealWorkflow(request as never, this.#sealKeys);

@@ -1,5 +1,5 @@
-// The client's Kubernetes transport, for programs without access to the broker. It creates a Workflow for each task or
-// canvas, and reads results from the Workflow's status and the data API.
+// The client's Kubernetes transport, for programs without access to the broker. It creates a sealed Workflow for each task
+// or canvas, and reads results from the Workflow's status and the data API.
 import { defined } from '#core/base/defined.ts';
 import { objectOf as jsonObjectOf } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
@@ -21,6 +21,7 @@ import { isKubeError } from '#io/kube/kube-error.ts';
 import { loadKubeconfig } from '#io/kube/kubeconfig/load-kubeconfig.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, objectPath, resources } from '#io/kube/resource.ts';
+import { readUnsealed, sealManifest } from '#io/kube/sealed-runs.ts';
 import { createObject, deleteObject, patchSpec, readObject } from '#io/kube/verbs.ts';
 import { unknownOption } from '../call-options.ts';
 import { hasOption } from '../canvas-node.ts';
@@ -31,7 +32,7 @@ import type { ResultSnapshot, Sending, SignalReceipt, SignalSending, Transport }
 import { objectOf, workflowOf, type TaskQueueOf, type WorkflowObject } from '../workflow-object.ts';
 import { readTask, readWorkflow } from './workflow-result.ts';
 
-const knownOptions = ['namespace', 'kubeconfig', 'context'];
+const knownOptions = ['namespace', 'kubeconfig', 'context', 'seal'];
 const taskResults = { group: dataApiGroup, version: dataApiVersion, plural: 'taskresults', kind: 'TaskResult' };
 const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
@@ -39,8 +40,9 @@ const uuid = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 export function openKubernetes(options: KubernetesOptions['kubernetes']): Transport {
   const unknown = Object.keys(options).find((name) => !knownOptions.includes(name));
   if (unknown !== undefined) throw unknownOption(unknown, knownOptions);
-  const { credentials, namespace } = loadKubeconfig(defined(options), { env: process.env, isDirectInPod: true });
-  return new KubernetesTransport(new KubeClient(credentials), namespace);
+  const { seal = true, ...cluster } = options;
+  const { credentials, namespace } = loadKubeconfig(defined(cluster), { env: process.env, isDirectInPod: true });
+  return new KubernetesTransport(new KubeClient(credentials), namespace, seal);
 }
 
 /** A UUID gives the same name as for a canvas that was sent through the broker. Any other id is used as the name. */
@@ -48,21 +50,35 @@ function workflowName(id: string): string {
   return uuid.test(id) ? `canvas-${id}` : id;
 }
 
+function explainUnsealed(error: unknown): never {
+  if (!isKubeError(error, 'Forbidden') && !isKubeError(error, 'NotFound')) throw error;
+  throw new Error(
+    `nothing was sent, because the arguments could not be sealed (${error.message}); enable the data API and allow ` +
+      'this account to create sealrequests, or set kubernetes.seal to false, which shows them to the role view',
+    { cause: error },
+  );
+}
+
 /** Sends and reads through the Kubernetes API. */
 class KubernetesTransport implements Transport {
   readonly #client: KubeClient;
   readonly #namespace: string;
+  readonly #seals: boolean;
 
-  constructor(client: KubeClient, namespace: string) {
+  constructor(client: KubeClient, namespace: string, seals: boolean) {
     this.#client = client;
     this.#namespace = namespace;
+    this.#seals = seals;
   }
 
   async send(sending: Sending): Promise<void> {
     const object = await this.#objectOf(sending);
     const annotations = { ...object.metadata.annotations, ...traceAnnotationsOf((name) => sending.trace?.[name]) };
-    const metadata = { ...object.metadata, annotations };
-    await createObject(this.#client, resources.workflows, { ...object, metadata }, 'Strict');
+    const plain = { ...object, metadata: { ...object.metadata, annotations } };
+    const manifest = this.#seals
+      ? await sealManifest(this.#client, this.#namespace, plain).catch(explainUnsealed)
+      : plain;
+    await createObject(this.#client, resources.workflows, manifest, 'Strict');
   }
 
   async signal({ run, name, value, fields }: SignalSending): Promise<SignalReceipt> {
@@ -84,7 +100,7 @@ class KubernetesTransport implements Transport {
     }
     const workflow = await this.#workflow(id);
     if (workflow === undefined) return { ...parseStoredResult(undefined), unavailable: this.#notFoundMessage(id) };
-    return readWorkflow(workflow, (taskId) =>
+    return readWorkflow(await this.#withResult(workflow), (taskId) =>
       this.#readTaskResult(taskId).catch((error: unknown) => {
         // Status is enough for a running Workflow and for a small result. For a large result, a transient error is
         // rethrown so that the read is retried.
@@ -144,6 +160,15 @@ class KubernetesTransport implements Transport {
 
   #workflow(id: string): Promise<(Workflow & KubeObject) | undefined> {
     return readObject(this.#client, resources.workflows, { namespace: this.#namespace, name: workflowName(id) });
+  }
+
+  /** Opens a sealed result, which outlasts the stored one. Without the permission, only the stored one can be read. */
+  async #withResult(workflow: Workflow): Promise<Workflow> {
+    if (workflow.status?.sealedResult === undefined) return workflow;
+    return readUnsealed(this.#client, workflow).catch((error: unknown) => {
+      if (!isKubeError(error) || error.retryable) throw error;
+      return workflow;
+    });
   }
 
   #wholeWorkflow(id: string, done: string): Promise<(Workflow & KubeObject) | undefined> {

@@ -1,25 +1,16 @@
 // Reads the arguments and the result of a sealed run through the data API, and seals the copy that `resubmit` creates.
-import { parseJson, stringifyJson } from '#core/base/json-text.ts';
-import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
-import { isSealed, withUnsealed } from '#core/resources/sealing/sealed-run.ts';
+import { isSealed } from '#core/resources/sealing/sealed-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { collectionPath, objectPath, type Resource } from '#io/kube/resource.ts';
+import { readUnsealed, sealManifest } from '#io/kube/sealed-runs.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Cluster } from '../cluster.ts';
 import { formatCommandError } from '../format-error.ts';
 
-const dataApi = { group: dataApiGroup, version: dataApiVersion };
-const unsealedWorkflows: Resource = { ...dataApi, plural: 'unsealedworkflows', kind: 'UnsealedWorkflow' };
-const sealRequests: Resource = { ...dataApi, plural: 'sealrequests', kind: 'SealRequest' };
-
 /** Returns a run that is not sealed unchanged. Throws `Unusable`. */
 export async function unsealRun<T extends Workflow>({ client }: Cluster, run: T): Promise<T> {
   if (!isSealed(run.spec)) return run;
-  const text = await client
-    .call({ method: 'GET', path: objectPath(unsealedWorkflows, run.metadata) })
-    .catch(explain(`${run.metadata.name} is sealed, and the data API did not open it`));
-  return withUnsealed(run, parseJson(text) as Workflow);
+  return readUnsealed(client, run).catch(explain(`${run.metadata.name} is sealed, and the data API did not open it`));
 }
 
 /** For commands that can do without the values, or have another source for them. */
@@ -31,16 +22,12 @@ export function unsealIfPossible<T extends Workflow>(cluster: Cluster, run: T): 
 }
 
 /** Returns the draft with a sealed spec, and with the name for which that is sealed. Throws `Unusable`. */
-export async function sealDraft(
+export function sealDraft<T extends { readonly metadata: object; readonly spec: unknown }>(
   { client }: Cluster,
   namespace: string,
-  draft: { readonly metadata: Readonly<Record<string, unknown>>; readonly spec: unknown },
-) {
-  const text = await client
-    .call({ method: 'POST', path: collectionPath(sealRequests, namespace), body: stringifyJson(draft) })
-    .catch(explain('the data API did not seal the new Workflow'));
-  const { metadata, spec } = parseJson(text) as Workflow;
-  return { metadata: { ...draft.metadata, generateName: undefined, name: metadata.name }, spec };
+  draft: T,
+): Promise<T> {
+  return sealManifest(client, namespace, draft).catch(explain('the data API did not seal the new Workflow'));
 }
 
 function explain(what: string): (error: unknown) => never {

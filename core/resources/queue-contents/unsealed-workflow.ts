@@ -19,5 +19,5 @@ export const sealRequestSchema = z
   .strictObject({ spec: anyFields('The spec of a Workflow. In the response it is sealed.') })
   .describe(
     'Seals a spec for the Workflow that metadata.name or metadata.generateName names. Nothing is stored: create ' +
-      'the Workflow with the name and the spec of the response.',
+      'the Workflow with the name, the annotations and the spec of the response.',
   );

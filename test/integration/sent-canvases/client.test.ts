@@ -156,8 +156,8 @@ describe.each(Object.entries(ways))('the TypeScript client, connected by %s', (w
   });
 
   test.concurrent('gets an error for a WorkflowTemplate parameter of the wrong type', async () => {
-    const result = await app.submit('sum', { x: 1, y: 'two' });
-    await expect(result.get()).rejects.toThrow(/y.*integer/);
+    const sending = app.submit('sum', { x: 1, y: 'two' });
+    await expect(way === 'Kubernetes' ? sending : (await sending).get()).rejects.toThrow(/y.*integer/);
   });
 
   test.concurrent("raises the error of a chain's failed task, and DeadlineExceeded for a canvas that misses its deadline", async () => {
@@ -224,8 +224,10 @@ test("a client whose account may not read task results gets small results from t
     subjects,
     roleRef: { kind: 'Role', ...metadata },
   });
-  const app = clientOf(byApi(await cluster.asServiceAccount('client-redis', 'web')));
+  const { kubernetes } = byApi(await cluster.asServiceAccount('client-redis', 'web'));
+  const app = clientOf({ kubernetes: { ...kubernetes, seal: false } });
   await expect.poll(() => app.connect()).toBeUndefined();
+  await expect(clientOf({ kubernetes }).task('echo').delay(0)).rejects.toThrow('this account to create sealrequests');
   const results = await Promise.all([0, 'small', 'x'.repeat(20_000)].map((value) => app.task('echo').delay(value)));
   const [zero, small, large] = await Promise.all(results.map((each) => each.get().catch((error: unknown) => error)));
   expect([zero, small]).toEqual([0, 'small']);

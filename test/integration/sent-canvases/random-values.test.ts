@@ -100,9 +100,11 @@ const amqpValues = storableValues(40, { nonFinite: false, beyond64Bits: false })
 const inParameters = storableValues(40, { reservedKeys: false });
 
 // This comes before the tests that start the data API.
-test("without the data API, the TypeScript client reads random values unchanged from the Workflow's status", async () => {
+test("without the data API, the TypeScript client sends only unsealed, and reads random values unchanged from the Workflow's status", async () => {
   const { value } = storableValues(5);
-  expect(await (await clientOf(byApi()).task('echo', { queue: 'typescript' }).delay(value)).get(wait)).toEqual(value);
+  await expect(clientOf(byApi()).task('echo').delay(value)).rejects.toThrow('enable the data API');
+  const app = clientOf({ kubernetes: { ...byApi().kubernetes, seal: false } });
+  expect(await (await app.task('echo', { queue: 'typescript' }).delay(value)).get(wait)).toEqual(value);
 });
 
 describe.each<{ way: string; options: () => ClientOptions; headers?: RandomValue }>([

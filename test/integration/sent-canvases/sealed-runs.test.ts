@@ -8,6 +8,7 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { bundlePage } from '../../../scripts/page-bundle.ts';
+import { Client } from '../../../sdk/client-api.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
 import { tokenIn } from '../../../tools/cluster/service-account.ts';
 import { openDashboardPage, startBrowser } from '../../support/dashboard/dashboard-page.ts';
@@ -298,6 +299,22 @@ test('view still reads the arguments and the result of a Workflow that somebody 
     { spec, status: { result: ['plain'] } },
     { spec, result: ['plain'] },
   ]);
+});
+
+test('the calls that the TypeScript client sends through the Kubernetes API show the role view no value', async () => {
+  const kubeconfig = await lab.cluster.asServiceAccount('shop', 'edit');
+  const app = new Client({ kubernetes: { kubeconfig, namespace: 'shop' } });
+  onTestFinished(() => app.close());
+  const call = await app.task('echo').applyAsync(['hunter2-password'], { headers: { cookie: 'hunter2-cookie' } });
+  const submitted = await app.submit('log-in', { user: 'hunter2-user' });
+  expect(await Promise.all([call.get(), submitted.get()])).toEqual([['hunter2-password'], ['hunter2-user']]);
+  const names = [call, submitted].map(({ id }) => nameOf(id));
+  const seen = await viewer.kubectl('get', 'workflows', ...names, '-o', 'json');
+  expect(secretsIn(seen)).toEqual([]);
+
+  // The sealed result outlasts the stored one.
+  await lab.resultKeys.del(`celery-task-meta-${(await workflowNamed(nameOf(call.id))).status?.resultTaskId}`);
+  expect(await app.result(call.id).get()).toEqual(['hunter2-password']);
 });
 
 test('a sealed Workflow accepts a signal', async () => {
