@@ -133,7 +133,7 @@ const explainers: Readonly<Record<WorkflowReason, (input: ExplainInput) => Why>>
     command: pluginCommand('retry', metadata, '--deadline none'),
   }),
   Invalid: suggestDelete,
-  SealKeyMissing: ({ message }) => ({ sentence: message }),
+  SealKeyMissing: suggestDoctor,
   SpecChanged: suggestResubmit,
   DataLost: suggestResubmit,
   Restored: suggestResubmit,
