@@ -95,7 +95,9 @@ class WorkerParts:
         self.screening = Screening(in_flight, self.primary_calls, self.canvas_steps)
         self.failed_messages = FailedMessages(in_flight)
         self.sending = RetryingPublisher(in_flight, servers.broker_url, pod.options.get('leaveSeconds'))
-        self.prepared = PreparedSending(self.sending, None if servers.is_rabbitmq else in_flight.client)
+        self.prepared = PreparedSending(
+            self.sending, None if servers.is_rabbitmq else in_flight.client, self.canvas_steps
+        )
         instructions, isolation = Instructions(), Isolation(in_flight)
         if servers.is_rabbitmq:
             try:  # Pods on Redis do not pay for compiling these modules.

@@ -7,6 +7,9 @@ unchanged.
 If the app has hooks that run when a task is sent, the signature also carries the original call. That call is sent
 through Celery, so that the hooks run when the step is due. Its message then gets the queue and headers that the client
 chose.
+
+A step that cannot be sent, for example because a hook raises, fails with that error. Celery would fail the step before
+it. But that one has claimed its success by now, and the operator would run it again for its value.
 """
 
 from __future__ import annotations
@@ -15,6 +18,8 @@ import contextlib
 import functools
 from typing import TYPE_CHECKING, Any, Callable
 
+from celery.app import trace
+from celery.app.task import Context
 from celery.canvas import Signature
 from kombu import Queue, serialization
 
@@ -24,11 +29,12 @@ from arpeggio_celery.redis_lists import RedisLists, envelope_of
 from arpeggio_celery.shared_with_operator import PREPARED_OPTION
 
 from ..connections.redis_errors import REDIS_ERRORS
+from ..results.step_claims import canvas_step_of
 from .one_trip_steps import PENDING_END, HeldMessage
-from .step_endings import STEP_HEADERS
+from .step_endings import STEP_HEADERS, StepEndings
 
 if TYPE_CHECKING:
-    from celery import Celery
+    from celery import Celery, Task
     from celery.app.amqp import AMQP
     from kombu import Producer
     from redis import Redis
@@ -44,10 +50,11 @@ TRACE_HEADERS = ('traceparent', 'tracestate', 'baggage')
 
 
 class PreparedSending:
-    def __init__(self, sending: RetryingPublisher, broker: Redis | None) -> None:
+    def __init__(self, sending: RetryingPublisher, broker: Redis | None, steps: StepEndings) -> None:
         """`broker` is None for RabbitMQ."""
         self._sending = sending
         self._broker = broker
+        self._steps = steps
         self._lists: RedisLists | None = None
         # By task id, the options of the prepared signatures whose original calls have no message yet.
         self._in_hooks: dict[str, dict[str, Any]] = {}
@@ -57,13 +64,23 @@ class PreparedSending:
     ) -> Any:
         if PREPARED_OPTION not in sig.options:
             return apply(sig, args, kwargs, *more, **given)
-        if ORIGINAL_OPTION in sig.options:
-            return self._send_original(apply, sig, args, kwargs, given)
-        return self._send_prepared(sig, args, kwargs, given)
+        try:
+            if ORIGINAL_OPTION in sig.options:
+                return self._send_original(apply, sig, args, kwargs, given)
+            return self._send_prepared(sig, args, kwargs, given)
+        except Exception as error:
+            parent, request = sig.app.current_worker_task, _request_of(sig, given)
+            # A parent with a pending end can still fail. A chord's body gets no parent, and Celery fails it itself.
+            follows_claim = parent and 'parent_id' in given and not parent.request.get(PENDING_END)
+            if not (follows_claim and canvas_step_of(request.id, request)):
+                raise
+            trace.logger.exception('Task %s[%s] could not be sent', sig.task, request.id)
+            self._steps.fail_unsent(parent, request, error)
+            return _add_child(sig.app, request.id, given, parent)
 
     def _send_prepared(self, sig: Signature, args: Any, kwargs: Any, given: dict[str, Any]) -> Any:
         app, parent = sig.app, sig.app.current_worker_task
-        options = {**sig.options, **{name: given[name] for name in POSITION_OPTIONS if given.get(name) is not None}}
+        options = _positioned(sig, given)
         if parent:
             _inherit(options, parent.request)
         if not sig.immutable:
@@ -82,10 +99,7 @@ class PreparedSending:
                 pending.messages.append(HeldMessage(key, envelope, push))
             else:
                 push()
-        result = app.AsyncResult(publish_options['correlation_id'])
-        if parent and given.get('add_to_parent', True):
-            parent.add_trail(result)
-        return result
+        return _add_child(app, publish_options['correlation_id'], given, parent)
 
     def _publish(self, app: Celery, given: Producer | None, body: object, options: dict[str, Any]) -> None:
         with app.producer_or_acquire(given) as producer:
@@ -102,13 +116,11 @@ class PreparedSending:
         self._in_hooks[task_id] = sig.options
         try:
             return apply(call, args, kwargs, **given)
-        except TypeError:
-            # Celery checks a call's arguments before it sends it. The step before has claimed its success by now, and
-            # would run again for its value. So the wrong call fails in its own worker, as it does without hooks.
-            # A chord's body gets no parent here, and Celery fails it itself.
-            if task_id not in self._in_hooks or 'parent_id' not in given:
+        except Exception:
+            if task_id in self._in_hooks:
                 raise
-            return self._send_prepared(sig, args, kwargs, given)
+            trace.logger.exception('Task %s[%s] was sent, but a hook raised an error afterwards', sig.task, task_id)
+            return sig.app.AsyncResult(task_id)
         finally:
             self._in_hooks.pop(task_id, None)
 
@@ -116,7 +128,7 @@ class PreparedSending:
         send = create_sender(amqp)
 
         def send_as_recorded(producer: Producer, name: str, message: Any, *args: Any, **options: Any) -> Any:
-            prepared = self._in_hooks.pop(message[0].get('id'), None) if self._in_hooks else None
+            prepared = self._in_hooks.get(message[0].get('id')) if self._in_hooks else None
             if prepared:
                 own = {key: value for key, value in (prepared.get('headers') or {}).items() if key in KEPT_HEADERS}
                 stored = {'ignore_result': False} if own.keys() & STEP_HEADERS else {}
@@ -125,9 +137,39 @@ class PreparedSending:
                 for dropped in ('exchange', 'routing_key', 'expiration'):
                     options.pop(dropped, None)
                 options.update(queue=Queue(prepared['queue']), exchange_type='direct', declare=[])
-            return send(producer, name, message, *args, **options)
+            sent = send(producer, name, message, *args, **options)
+            if prepared:
+                self._in_hooks.pop(message[0]['id'], None)
+            return sent
 
         return send_as_recorded
+
+
+def _positioned(sig: Signature, given: dict[str, Any]) -> dict[str, Any]:
+    return {**sig.options, **{name: given[name] for name in POSITION_OPTIONS if given.get(name) is not None}}
+
+
+def _request_of(sig: Signature, given: dict[str, Any]) -> Context:
+    """The request that a worker would make of the signature's message, as far as a failure needs it."""
+    options = _positioned(sig, given)
+    return Context(
+        options.get('headers') or {},
+        **{name: options.get(name) for name in ('chain', 'chord', 'group_index', 'root_id', 'parent_id')},
+        id=sig.id,
+        task=sig.task,
+        args=sig.args,
+        kwargs=sig.kwargs,
+        group=options.get('group_id'),
+        errbacks=options.get('link_error'),
+        delivery_info={},
+    )
+
+
+def _add_child(app: Celery, task_id: str, given: dict[str, Any], parent: Task | None) -> Any:
+    result = app.AsyncResult(task_id)
+    if parent and given.get('add_to_parent', True):
+        parent.add_trail(result)
+    return result
 
 
 def _push(broker: Redis, key: str, envelope: str, publish: Callable[[], None]) -> None:

@@ -11,10 +11,12 @@ Most successes are claimed later, by the script that also sends the next steps (
 from __future__ import annotations
 
 from operator import length_hint
+from traceback import format_exc
 from typing import TYPE_CHECKING, Any, Callable, Mapping
 
 from billiard.exceptions import Terminated, WorkerLostError
 from celery import Task, states
+from celery.app import trace
 from celery.app.routes import MapRoute
 from celery.app.task import Context
 from celery.backends.base import Backend
@@ -61,6 +63,8 @@ ALWAYS_STORABLE = (type(None), str, int, float)
 STOPPED_STATES = ('Stopped', 'Ignored', 'Rejected')
 # How Celery begins the ChordError for a body that it could not send, although no member has failed.
 UNSENT_BODY_ERRORS = ('Callback error', 'Join error')
+# The attribute of a request that lists the successors that could not be sent: request, error and traceback of each.
+UNSENT_STEPS = 'arpeggio_unsent_steps'
 
 
 class StepEndings:
@@ -138,6 +142,8 @@ class StepEndings:
         mark(backend, task_id, result, request, *args, **kwargs)
         if step and verdict == GRANTED and step.encoded_id != task_id:
             self._claims.keep_result(step, backend.prepare_expires(None, float))
+        for unsent in getattr(request, UNSENT_STEPS, ()):
+            _propagate_failure(backend, *unsent)
 
     def mark_as_failure(
         self,
@@ -191,6 +197,15 @@ class StepEndings:
         step = canvas_step_of(headers.get('id'), headers) if isinstance(headers, Mapping) else None
         if step:
             self._claims.claim(step, STOPPED, is_chord_member=False)
+
+    def fail_unsent(self, parent: Task, request: Context, exc: Exception) -> None:
+        """Ends a step that `parent` could not send, so that the operator does not send it either.
+
+        Its errbacks follow when the parent's result is stored, because a takeover waits only briefly for that result.
+        """
+        traceback = format_exc()
+        self.mark_as_failure(_store_failure, parent.backend, request.id, exc, traceback, request)
+        vars(parent.request).setdefault(UNSENT_STEPS, []).append((request, exc, traceback))
 
     def fail_body(self, fail: Callable[..., Any], backend: Backend, callback: Any, exc: Any = None) -> Any:
         """The record counts a chord's body as sent once all members have succeeded, so it needs an end of its own."""
@@ -311,3 +326,12 @@ def _owns_result(backend: Backend, step: CanvasStep, verdict: str, state: str) -
 
 def _store_failure(backend: Backend, task_id: str, exc: BaseException, traceback: str | None, request: Context) -> None:
     backend.store_result(task_id, exc, states.FAILURE, traceback=traceback, request=request)
+
+
+def _propagate_failure(backend: Backend, request: Context, exc: Exception, traceback: str) -> None:
+    """Ends the later ids, reports to the chord and calls the errbacks, unless the claim has left that to the engine."""
+    try:
+        if request.chain or request.chord or request.errbacks:
+            backend.mark_as_failure(request.id, exc, traceback, request)
+    except Exception:  # Celery would fail the step before, which has succeeded.
+        trace.logger.exception('The failure of task %s[%s] could not be passed on', request.task, request.id)

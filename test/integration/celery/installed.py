@@ -5,14 +5,37 @@ import os
 import time
 
 import redis
-from celery import Celery, Task, chain, chord, group, signals  # noqa: F401 (the tests write canvases)
+from celery import Celery, Task, chain, chord, current_task, group, signals  # noqa: F401 (the tests write canvases)
 from celery.exceptions import Ignore
 
 import arpeggio_celery
 
 app = Celery('installed')
-app.conf.task_routes = [lambda name, args, kwargs, options, **_: {'queue': 'big'} if kwargs.get('size') else None]
 notes = redis.Redis.from_url(os.environ['CELERY_RESULT_BACKEND'])
+
+
+def route(name, args, kwargs, options, **_):
+    if current_task and kwargs.get('fault') == 'router':
+        raise LookupError('no queue')
+    return {'queue': 'big'} if kwargs.get('size') else None
+
+
+app.conf.task_routes = [route]
+
+
+class Faulty(Task):
+    """Raises only when a worker sends the task."""
+
+    def apply_async(self, args=None, kwargs=None, **options):
+        fault = kwargs['fault'] if current_task else None
+        if fault == 'override':
+            raise PermissionError('not allowed')
+        if fault == 'serializer':
+            kwargs = {**kwargs, 'fault': object()}
+        result = super().apply_async(args, kwargs, **options)
+        if fault == 'after sending':
+            raise RuntimeError('not logged')
+        return result
 
 
 class WithUser(Task):
@@ -144,6 +167,11 @@ def told(request, exc, traceback, key):
 
 @app.task(name='note')
 def note(key):
+    notes.rpush(key, 1)
+
+
+@app.task(name='ship', base=Faulty)
+def ship(before, *, key, fault):
     notes.rpush(key, 1)
 
 

@@ -20,7 +20,7 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 import { allowDirectSending } from '../../support/celery/worker-driven-pool.ts';
 import { expectComposedWorkflow, expectLimitedCanvases } from './composition-cases.ts';
-import { expectCallerToAgree, expectLimitToFollowCode, expectOneRun, expectTerminateInDrain } from './ending-cases.ts';
+import * as endings from './ending-cases.ts';
 
 const app = fileURLToPath(new URL('../celery/installed.py', import.meta.url));
 const env = { PYTHONPATH: join(REPOSITORY, 'python'), PYTHONDONTWRITEBYTECODE: '1' };
@@ -293,13 +293,7 @@ show([good.get(timeout=100), [each.get(timeout=100) for each in good.children], 
     expect(await python('show((text.s(3_000_000) | length.s())().get(timeout=100))')).toBe(3_000_000);
   });
 
-  test('a task that expires is REVOKED', async () => {
-    const shown = await python(`
-from datetime import datetime, timezone
-result = (echo.s(1).set(expires=datetime(2020, 1, 1, tzinfo=timezone.utc)) | echo.s())()
-show(ended(result.parent))`);
-    expect(shown).toEqual(['REVOKED']);
-  });
+  test('a task that expires is REVOKED', () => endings.expectExpiredToBeRevoked(python));
 
   testOfEngine('a canvas that is refused ends all its ids with the reason', async () => {
     const shown = await python(`
@@ -427,13 +421,19 @@ show([[[each.get(timeout=100), arpeggio_celery.workflow_name(each)] for each in 
   const testOfLimits = test.skipIf(isWorkerDriven && broker === 'Redis');
   testOfLimits('a canvas with a limit waits, is skipped or replaced', () => expectLimitedCanvases(python));
 
-  test('the caller never sees a failure that is going to be retried', () => expectCallerToAgree(python));
+  test('the caller never sees a failure that is going to be retried', () => endings.expectCallerToAgree(python));
 
-  test('a step runs once although the next one has the wrong arguments', () => expectOneRun(python));
+  test('a step runs once although the next one has the wrong arguments', () => endings.expectOneRun(python));
 
-  testOfEngine('a permit is held for as long as the code of its run runs', () => expectLimitToFollowCode(python));
+  test.runIf(isWorkerDriven)('a step that a hook refuses to send fails, and the step before it runs once', () =>
+    endings.expectUnsentStepsToFail(python, space),
+  );
+
+  testOfEngine('a permit is held for as long as the code of its run runs', () =>
+    endings.expectLimitToFollowCode(python),
+  );
 
   // It comes last, because it ends the worker.
   test('a revoke with `terminate` stops a standalone task in a worker that is shutting down', () =>
-    expectTerminateInDrain(python, worker));
+    endings.expectTerminateInDrain(python, worker));
 });

@@ -1,6 +1,7 @@
 // The cases of `celery-package.test.ts` in which a task is stopped or repeated. Their tasks are in
 // `test/integration/celery/installed.py`.
 import { expect } from 'vitest';
+import type { TestNamespace } from '../../support/kubernetes/namespace.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';
 import type { Python } from './composition-cases.ts';
 
@@ -19,11 +20,64 @@ show([outcome(exit_once.si('lost')), outcome(retried('retried')), final.parent.s
   expect(shown).toEqual(['sent', 'sent', 'FAILURE']);
 }
 
+export async function expectExpiredToBeRevoked(python: Python): Promise<void> {
+  const shown = await python(`
+from datetime import datetime, timezone
+result = (echo.s(1).set(expires=datetime(2020, 1, 1, tzinfo=timezone.utc)) | echo.s())()
+show(ended(result.parent))`);
+  expect(shown).toEqual(['REVOKED']);
+}
+
 export async function expectOneRun(python: Python): Promise<void> {
   const shown = await python(`
 error = (note.s('before mismatch') | echo.s('surplus'))().get(timeout=100, propagate=False)
 show([type(error).__name__, notes.llen('before mismatch')])`);
   expect(shown).toEqual(['TypeError', 1]);
+}
+
+export async function expectUnsentStepsToFail(python: Python, space: TestNamespace): Promise<void> {
+  const [names, errors] = (await python(`
+shipping = lambda key, fault: ship.s(key=f'{key}:shipped', fault=fault)
+errback = lambda key: told.s(f'{key}:told')
+rests = {
+    **{fault: shipping(fault, fault).on_error(errback(fault)) | echo.s() for fault in ('override', 'router', 'serializer')},
+    'mismatch': echo.s('surplus').on_error(errback('mismatch')),
+    'member': group(echo.s(), shipping('member', 'override').on_error(errback('member')), shipping('member', 'router')),
+    'header': chord([shipping('header', 'override'), echo.s()], echo.s().on_error(errback('header'))),
+    'body': chord([echo.s(), echo.s()], shipping('body', 'override').on_error(errback('body'))),
+    'errback': shipping('errback', 'override').on_error(shipping('errback', 'router')).on_error(errback('errback')),
+}
+results = {key: chain(note.si(f'{key}:paid'), rest)() for key, rest in rests.items()}
+callback = shipping('callback', 'override').set(task_id='unsent callback')
+note.si('callback:paid').apply_async(link=callback).get(timeout=100)
+(note.si('late:paid') | shipping('late', 'after sending'))().get(timeout=100)
+def error_of(result):
+    members = getattr(result, 'results', [result])
+    return repr([app.AsyncResult(each.id).get(timeout=100, propagate=False) for each in members])
+errors = {key: error_of(each) for key, each in {**results, 'callback': app.AsyncResult(callback.id)}.items()}
+show([[arpeggio_celery.workflow_name(each) for each in results.values()], errors])`)) as [string[], object];
+  for (const name of names)
+    await expect.poll(async () => (await space.workflowStatus(name)).state, { timeout: 90_000 }).toBe('Failed');
+  const counts = await python(`
+keys = ${JSON.stringify([...Object.keys(errors), 'late'])}
+show({key: [notes.llen(f'{key}:{what}') for what in ('paid', 'shipped', 'told')] for key in keys})`);
+  const failed = (error: RegExp): unknown => expect.stringMatching(error);
+  expect(errors).toEqual({
+    override: failed(/^\[PermissionError/),
+    router: failed(/^\[LookupError/),
+    serializer: failed(/^\[EncodeError/),
+    mismatch: failed(/^\[TypeError/),
+    member: failed(/^\[None, PermissionError.*LookupError/),
+    header: failed(/PermissionError/),
+    body: failed(/^\[ChordError.*PermissionError/),
+    errback: failed(/^\[PermissionError/),
+    callback: failed(/^\[PermissionError/),
+  });
+  expect(counts).toEqual({
+    ...Object.fromEntries(Object.keys(errors).map((key) => [key, [1, 0, 1]])),
+    callback: [1, 0, 0],
+    late: [1, 1, 0],
+  });
 }
 
 export async function expectLimitToFollowCode(python: Python): Promise<void> {
