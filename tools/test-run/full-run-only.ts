@@ -164,6 +164,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
     'other releases of Celery and Redis, and a lost reply',
   'test/support/celery/suite-fixtures.ts': 'older releases of Celery outside pools',
   'test/integration/sent-canvases/celery-worker-driven.test.ts': 'RabbitMQ with the oldest Celery',
+  'test/integration/sent-canvases/worker-driven-early-acks.test.ts': 'RabbitMQ',
   'test/integration/sent-canvases/canvases-routed.test.ts': 'Redis with an older Celery',
   'test/integration/connections/full-redis.test.ts': 'RabbitMQ with an older Celery',
   'test/integration/connections/full-services.test.ts': 'the replies of Upstash and Dragonfly',
