@@ -27,9 +27,6 @@ export interface PeekQuery extends Pick<CacheOrigin, 'task' | 'version'> {
   readonly key?: string | undefined;
 }
 
-/** `Unknown`: there may be entries written by 0.3.0, which can only be found by key. */
-export type PeekResult = CacheEntryMetadata | 'Unknown' | undefined;
-
 /** A reply is cut off after the entry that takes it beyond this size, measured by `EntrySize.bytes`. */
 export const maxCacheReplyBytes = 1024 * 1024;
 
@@ -49,7 +46,7 @@ export interface CacheStore {
   find(queries: readonly CacheQuery[], run: string): Promise<readonly (CacheEntry | undefined)[]>;
 
   /** Reads entries without marking them as used. They may have expired. */
-  peek(queries: readonly PeekQuery[]): Promise<readonly PeekResult[]>;
+  peek(queries: readonly PeekQuery[]): Promise<readonly (CacheEntryMetadata | undefined)[]>;
 
   /** Adds or replaces entries, and evicts others until the cache is within its limits. */
   put(entries: readonly NewEntry[]): Promise<CacheWriteResult>;

@@ -32,11 +32,9 @@ export async function cacheOutlooksOf(run: KeyedRun, cache: RunsCache): Promise<
   }));
   const entries = queries.length === 0 ? [] : await cache.store.peek(queries);
   return new Map(
-    tasks.flatMap((task, index) => {
-      const entry = entries[index];
-      if (entry === 'Unknown') return [];
-      const untilMs = usableUntilMs(task, entry, servingCodeOf(cache, task.route).release);
-      return [[task.at, { untilMs, isExact: keys.get(task.at) !== undefined }] as const];
+    tasks.map((task, index) => {
+      const untilMs = usableUntilMs(task, entries[index], servingCodeOf(cache, task.route).release);
+      return [task.at, { untilMs, isExact: keys.get(task.at) !== undefined }];
     }),
   );
 }

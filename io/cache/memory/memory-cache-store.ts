@@ -1,13 +1,18 @@
 // An in-memory `CacheStore` for local runs and tests. Like the one in Redis, it evicts expired entries first and then
 // the least recently used.
-import { defaultCacheLimits, type CacheLimits, type CacheEntry, type NewEntry } from '#core/cache/cache-entry.ts';
+import {
+  defaultCacheLimits,
+  type CacheLimits,
+  type CacheEntry,
+  type CacheEntryMetadata,
+  type NewEntry,
+} from '#core/cache/cache-entry.ts';
 import {
   maxCacheReplyBytes,
   type CacheQuery,
   type CacheStore,
   type CacheWriteResult,
   type PeekQuery,
-  type PeekResult,
 } from '../cache-store.ts';
 
 export interface MemoryCacheOptions {
@@ -53,8 +58,8 @@ export class MemoryCacheStore implements CacheStore {
     return Promise.resolve(found);
   }
 
-  peek(queries: readonly PeekQuery[]): Promise<readonly PeekResult[]> {
-    const newestOf = ({ task, version }: PeekQuery): PeekResult =>
+  peek(queries: readonly PeekQuery[]): Promise<readonly (CacheEntryMetadata | undefined)[]> {
+    const newestOf = ({ task, version }: PeekQuery): CacheEntryMetadata | undefined =>
       [...this.#entries.values()]
         .filter(({ origin }) => origin.task === task && origin.version === version)
         .toSorted((one, other) => one.storedAtMs - other.storedAtMs)

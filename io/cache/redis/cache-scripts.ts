@@ -27,10 +27,7 @@ export function cacheKeys(prefix: string, namespaceUid: string) {
     used: `${base}used`,
     usedLarge: `${base}used-large`,
     ends: `${base}ends`,
-    /**
-     * A hash: the totals `bytes` and `large`, the counter `uses` that orders the LRU sets, and `olderUntil`, the time
-     * until which there may be entries that are missing from `newest`.
-     */
+    /** A hash: the totals `bytes` and `large`, and the counter `uses` that orders the LRU sets. */
     sums: `${base}sums`,
     folders: cachedFoldersKey(prefix),
     /**

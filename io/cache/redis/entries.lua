@@ -32,10 +32,6 @@ local function taskIn(text)
   return string.match(text, '({"task":.-),"workflow":') or ''
 end
 
-local function olderUntil()
-  return redis.call('HGET', sums, 'olderUntil') or redis.call('ZRANGE', ends, -1, -1, 'WITHSCORES')[2] or '0'
-end
-
 -- Deletes an entry. Returns 1 if it existed, and otherwise 0.
 local function drop(key)
   local entry = read(key)

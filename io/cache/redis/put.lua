@@ -16,7 +16,6 @@ local isServerFull = isRedisFull(sums)
 allowBoundedWrites(sums)
 local maxEntries, maxBytes, maxLarge = tonumber(ARGV[1]), tonumber(ARGV[2]), tonumber(ARGV[3])
 local refused, evicted = 0, 0
-redis.call('HSET', sums, 'olderUntil', olderUntil())
 for i = 4, #ARGV, 7 do
   local key, ttl, bytes, large, folder, origin, result = unpack(ARGV, i, i + 6)
   drop(key)

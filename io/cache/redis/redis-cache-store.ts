@@ -13,7 +13,7 @@ import {
 } from '#core/cache/cache-entry.ts';
 import type { RedisScript, ScriptArgument } from '#io/redis/redis-script.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
-import type { CacheQuery, CacheStore, CacheWriteResult, PeekQuery, PeekResult } from '../cache-store.ts';
+import type { CacheQuery, CacheStore, CacheWriteResult, PeekQuery } from '../cache-store.ts';
 import {
   cacheKeys,
   dropScript,
@@ -52,12 +52,10 @@ export class RedisCacheStore implements CacheStore {
     });
   }
 
-  async peek(queries: readonly PeekQuery[]): Promise<readonly PeekResult[]> {
+  async peek(queries: readonly PeekQuery[]): Promise<readonly (CacheEntryMetadata | undefined)[]> {
     const args = queries.flatMap(({ key = '', task, version }) => [key, originText({ task, version, workflow: '' })]);
     const texts = (await this.#run(peekScript, args)) as string[];
-    return queries.map((_, at) =>
-      texts[at * 2] === '?' ? 'Unknown' : parseMetadata(texts[at * 2] ?? '', texts[at * 2 + 1]),
-    );
+    return queries.map((_, at) => parseMetadata(texts[at * 2] ?? '', texts[at * 2 + 1]));
   }
 
   async put(entries: readonly NewEntry[]): Promise<CacheWriteResult> {

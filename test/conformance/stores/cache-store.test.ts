@@ -150,9 +150,9 @@ test('cache entries in the format of Arpeggio 0.3.0 cannot be looked up by task 
   const [store, client] = [onRedis(), redis.client()];
   const keys = cacheKeys('p:', `n${namespaces}`);
   await store.put([large('0', 5)]);
-  await client.multi().del(keys.sharers, keys.newest).hdel(keys.sums, 'olderUntil').exec();
+  await client.multi().del(keys.sharers, keys.newest).exec();
   await store.put([entry('a', { origin: { task: 'other', version: '', workflow: 'w' } })]);
-  expect(await store.peek([entry('0').origin])).toEqual(['Unknown']);
+  expect(await store.peek([entry('0').origin])).toEqual([undefined]);
   await store.dropValues(['cache-0']);
   expect([await found(store, '0a'), await client.hget(keys.sums, 'large')]).toEqual(['a', '0']);
 });
