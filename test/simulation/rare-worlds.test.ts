@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { AllowanceName } from '../../tools/simulation/oracle/allowances.ts';
-import { runSeed } from '../../tools/simulation/runner/run-seed.ts';
+import { runSeed, type SeedOptions } from '../../tools/simulation/runner/run-seed.ts';
 import { optionsOf, type WorldKind } from '../../tools/simulation/runner/seed-job.ts';
 
 /** `needs`: the allowance without which the world would break a promise. */
-type Kind = WorldKind & { readonly needs?: AllowanceName };
+type Kind = WorldKind & Pick<SeedOptions, 'swarm'> & { readonly needs?: AllowanceName };
 
 /**
  * What a world shows that chance seldom draws, its seed, the faults that it needs for that, and its kind if that is not the
@@ -49,6 +49,18 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
     5_002_530,
     /ValuesLost/,
     { needs: 'HandlerStands' },
+  ],
+  [
+    'busy pods that are scaled to zero may requeue messages to a full queue',
+    423_552_416,
+    /^\[\]$/,
+    {
+      swarm: ({ pool, ...rest }) => ({
+        ...rest,
+        pool: pool && { ...pool, pause: undefined, scaledToZero: pool.pause },
+      }),
+      needs: 'HandedBack',
+    },
   ],
   ['tasks that expire at once take no turn from another run', 7_111_399, /^\[\]$/],
   [
@@ -118,7 +130,10 @@ const worlds: readonly (readonly [shows: string, seed: number, faults: RegExp, k
 test.for(worlds)(
   'the simulation finds no invariant violation when it replays a rare case: %s',
   async ([, seed, faults, kind = {}]) => {
-    const { violation, struck, findings } = await runSeed(seed, optionsOf(kind));
+    const { violation, struck, findings } = await runSeed(seed, {
+      ...optionsOf(kind),
+      ...(kind.swarm && { swarm: kind.swarm }),
+    });
     expect(JSON.stringify(struck), 'this seed no longer draws its faults').toMatch(faults);
     expect(violation).toBeUndefined();
     if (kind.needs !== undefined)

@@ -29,6 +29,8 @@ export interface PoolSwarmConfig {
   readonly appliedReleasesAtMs?: readonly number[] | undefined;
   /** The virtual times at which the user pauses and resumes the pool. If absent, it is never paused. */
   readonly pause?: { readonly fromMs: number; readonly toMs: number } | undefined;
+  /** The virtual times between which the user sets `replicas: 0`. Unlike a pause, that stops busy pods. */
+  readonly scaledToZero?: { readonly fromMs: number; readonly toMs: number } | undefined;
   /** How long one pod stays after the last task. With 0, only the scale-down delay applies. */
   readonly idleTimeoutMs: number;
   /** If absent, it starts no pod before its work is due. */

@@ -28,26 +28,24 @@ export function queueCreation(name: string, connection: string, limits: QueueLim
   return creation('taskQueues', { apiVersion, kind: 'TaskQueue', metadata, spec: { connection, ...limits } });
 }
 
-/** Creates a pool, with the defaults that the API server would fill in. */
-export function poolCreation(pool: PoolSwarmConfig, name = poolName, preference = 0): KubeRequest {
-  const { concurrency, tasksPerSlot, minReplicas, maxReplicas, scaleDownDelayMs, drainMs, idleTimeoutMs } = pool;
+export function autoscalingOf(pool: PoolSwarmConfig): Pick<PoolSwarmConfig, 'minReplicas' | 'maxReplicas'> {
+  const { tasksPerSlot, minReplicas, maxReplicas, scaleDownDelayMs, idleTimeoutMs } = pool;
   const idle = idleTimeoutMs === 0 ? {} : { idleTimeout: seconds(idleTimeoutMs) };
   const ahead = pool.startAheadMs === undefined ? {} : { startAhead: seconds(pool.startAheadMs) };
   const { adaptiveWaitMs } = pool;
   const policy = adaptiveWaitMs === undefined ? {} : { policy: 'Adaptive', targetWait: seconds(adaptiveWaitMs) };
+  const pace = { tasksPerSlot, scaleDownDelay: seconds(scaleDownDelayMs) };
+  return { minReplicas, maxReplicas, ...pace, ...idle, ...ahead, ...policy };
+}
+
+/** Creates a pool, with the defaults that the API server would fill in. */
+export function poolCreation(pool: PoolSwarmConfig, name = poolName, preference = 0): KubeRequest {
+  const { concurrency, drainMs } = pool;
   const spec = {
     queues: [...queuesOf(pool).keys()],
     runtime: 'TypeScript',
     concurrency,
-    autoscaling: {
-      minReplicas,
-      maxReplicas,
-      tasksPerSlot,
-      scaleDownDelay: seconds(scaleDownDelayMs),
-      ...idle,
-      ...ahead,
-      ...policy,
-    },
+    autoscaling: autoscalingOf(pool),
     drainTimeout: seconds(drainMs),
     ...(preference === 0 ? {} : { preference }),
   };
@@ -64,7 +62,8 @@ export function queueEdit(limits: QueueLimits): KubeRequest {
 
 /** The fields of a pool that the user edits. */
 interface PoolChange {
-  readonly autoscaling?: Pick<PoolSwarmConfig, 'minReplicas' | 'maxReplicas'>;
+  readonly autoscaling?: Pick<PoolSwarmConfig, 'minReplicas' | 'maxReplicas'> | null;
+  readonly replicas?: number | null;
   readonly image?: string | undefined;
   readonly paused?: boolean;
 }

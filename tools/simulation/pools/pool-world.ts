@@ -32,6 +32,7 @@ import {
   poolCreation,
   poolName,
   poolEdit,
+  autoscalingOf,
   queueCreation,
   queueEdit,
 } from './pool-objects.ts';
@@ -149,6 +150,7 @@ export class PoolWorld implements PoolPorts {
     if (this.#swarm.rolloutAtMs !== undefined) this.#rollOutAt(this.#swarm.rolloutAtMs);
     this.#releaseWithWorkflows();
     this.#pause();
+    this.#scaleToZero();
     const { checker: judge } = this;
     new StaleStatusChecker(this.#world, { lastReadAtMs: () => judge.lastReadAtMs, shown: () => judge.shown }).begin();
   }
@@ -330,6 +332,20 @@ export class PoolWorld implements PoolPorts {
     timeline.at(pause.toMs, this.#author, 'lets the pool go on', () => {
       this.#editsLeft -= 1;
       this.#handle(poolEdit({ paused: false }));
+    });
+  }
+
+  #scaleToZero(): void {
+    const { scaledToZero } = this.#swarm;
+    if (scaledToZero === undefined) return;
+    this.#editsLeft += 1;
+    const { timeline } = this.#world;
+    timeline.at(scaledToZero.fromMs, this.#author, 'scales the pool to zero', () =>
+      this.#handle(poolEdit({ autoscaling: null, replicas: 0 })),
+    );
+    timeline.at(scaledToZero.toMs, this.#author, 'turns autoscaling on again', () => {
+      this.#editsLeft -= 1;
+      this.#handle(poolEdit({ autoscaling: autoscalingOf(this.#swarm), replicas: null }));
     });
   }
 

@@ -18,7 +18,8 @@ import type { InvariantName } from '../invariants.ts';
 type ReplicaLimits = Pick<PoolSwarmConfig, 'minReplicas' | 'maxReplicas'>;
 
 interface PoolSpec {
-  readonly autoscaling: ReplicaLimits;
+  readonly autoscaling?: ReplicaLimits;
+  readonly replicas?: number;
   readonly paused?: boolean;
 }
 
@@ -136,8 +137,8 @@ export class PoolChecker {
       this.#checkQueueStatus(object.metadata.name, object.status as TaskQueueStatus | undefined);
     if (object.kind !== 'WorkerPool') return;
     this.#generation = object.metadata.generation ?? 0;
-    const { autoscaling, paused = false } = object.spec as PoolSpec;
-    this.#recordReplicaLimits(autoscaling);
+    const { autoscaling, replicas = 1, paused = false } = object.spec as PoolSpec;
+    this.#recordReplicaLimits(autoscaling ?? { minReplicas: replicas, maxReplicas: replicas });
     this.#recordPause(paused);
     this.#checkPoolStatus(object.status as WorkerPoolStatus | undefined);
   }
