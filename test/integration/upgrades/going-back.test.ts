@@ -1,10 +1,13 @@
 // Follows "Going back" in the manual with Helm, from this checkout to the last release and forward again. The objects
 // have every field that the generated page lists for that release.
-import { readFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { V1Deployment, V1Pod } from '@kubernetes/client-node';
 import { expect, onTestFinished, test } from 'vitest';
+import { isSealed } from '#core/resources/sealing/sealed-run.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { findRollback } from '../../../scripts/generated/erased-fields-page.ts';
 import { startApiCluster } from '../../../tools/cluster/api-level.ts';
 import { runCommand } from '../../../tools/cluster/command.ts';
@@ -19,6 +22,8 @@ import { outOfClusterEnvironment, startTestOperator } from '../../support/operat
 import { startBoundProcess } from '../../support/processes/bound-process.ts';
 import { startRedis } from '../../support/redis.ts';
 import { brokerKeysOf, brokerOf } from '../../support/redis/clients.ts';
+import { call, canvasClientIn, nameOf } from '../../support/runs/canvas-client.ts';
+import { startWorker } from '../../support/worker-process.ts';
 
 const patiently = { timeout: 180_000, interval: 1_000 };
 const { commit, version } = lastRelease;
@@ -33,6 +38,10 @@ const objectOf = (kind: string, name: string, spec: object) => {
 /** A new field of a resource needs a value here. If it needs a step of its own, add that to the page and below. */
 const manifests = [
   objectOf('TaskQueue', 'work', {}),
+  objectOf('TaskQueue', 'canvases', { canvases: {} }),
+  objectOf('TaskQueue', 'default', {}),
+  // A worker process outside the cluster runs the tasks of the canvases.
+  objectOf('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 }),
   objectOf('WorkerPool', 'plain', { ...celery, image: 'shop:1' }),
   objectOf('WorkerPool', 'shop', { ...celery, image: 'shop:1' }),
 ];
@@ -56,7 +65,7 @@ test('the rollback test covers every field that the manual says a rollback to th
 });
 
 test(
-  `rolling Arpeggio back to ${version} as the manual describes interrupts no task`,
+  `rolling Arpeggio back to ${version} as the manual describes interrupts no task and fails no sent canvas`,
   { timeout: 900_000 },
   async () => {
     const [cluster, server] = await Promise.all([startApiCluster(), startRedis()]);
@@ -117,6 +126,34 @@ test(
     for (const pods of [plainPods, shopPods]) await redis.hset('unacked', claimOf(pods), '["{}","","work"]');
     await expect.poll(() => read(`get taskqueue work -n demo`), patiently).toMatchObject({ status: { inFlight: 2 } });
 
+    const gates = mkdtempSync(join(tmpdir(), 'arpeggio-gates-'));
+    onTestFinished(() => rmSync(gates, { recursive: true }));
+    const tasks = join(REPOSITORY, 'test/integration/tasks');
+    const worker = await startWorker({ connection, tasks, queues: 'default', env: { ARPEGGIO_TEST_GATES: gates } });
+    onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
+    const app = await canvasClientIn({ cluster }, 'demo', connection);
+    const send = () => app.send(call('gate', 'sent', { queue: 'default' }), { queue: 'canvases' });
+    const runs = async () => {
+      const { items } = await read<{ items: Workflow[] }>('get workflows -n demo');
+      const states = items.map(({ metadata, spec, status }) => [
+        metadata.name,
+        { isSealed: isSealed(spec), hasSucceeded: status?.state === 'Succeeded' },
+      ]);
+      return Object.fromEntries(states) as object;
+    };
+    const onCanvasQueue = (line: string) => shell(line.replace('workerpool shop', 'taskqueue canvases'));
+    const sentBefore = await send();
+    await expect.poll(runs, patiently).toEqual({ [nameOf(sentBefore)]: { isSealed: true, hasSucceeded: false } });
+
+    await onCanvasQueue(pause);
+    await expect
+      .poll(async () => JSON.stringify(await read('get taskqueue canvases -n demo')), patiently)
+      .toContain('spec.paused is true');
+    const sentDuring = await send();
+    writeFileSync(join(gates, 'sent.open'), '');
+    const ended = { [nameOf(sentBefore)]: { isSealed: true, hasSucceeded: true } };
+    await expect.poll(runs, patiently).toEqual(ended);
+
     await shell(pause);
     await expect.poll(async () => JSON.stringify(await poolOf('shop')), patiently).toContain('finishing running tasks');
     expect(await podsOf('shop')).toEqual(shopPods);
@@ -135,6 +172,12 @@ test(
     for (const pool of ['shop', 'plain']) await shell(resume.replace('shop', pool));
     await untilRolledOut();
     expect(await podsOf('plain')).toEqual(plainPods);
+    expect(await runs()).toEqual(ended);
+    await onCanvasQueue(resume);
+    await expect
+      .poll(runs, patiently)
+      .toEqual({ ...ended, [nameOf(sentDuring)]: { isSealed: false, hasSucceeded: true } });
+    for (const id of [sentBefore, sentDuring]) await app.untilEnd(id, 'SUCCESS');
 
     await released.stop(0);
     await install(join(REPOSITORY, 'charts/arpeggio'));

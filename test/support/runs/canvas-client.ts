@@ -51,7 +51,7 @@ interface SendOptions {
  * data API do.
  */
 export async function canvasClientIn(
-  { cluster: { api } }: Pick<LabOnRedis, 'cluster'>,
+  { cluster: { api } }: { readonly cluster: Pick<LabOnRedis['cluster'], 'api'> },
   namespace: string,
   connection: TestConnection,
 ) {
