@@ -101,6 +101,7 @@ def replace(self, shape, name):
         'ending in a group': lambda: chain(SHARED, group(length.si('a'), length.si('bc'))),
         'tomorrow': lambda: chain(wait.s(name).set(countdown=86400), wait.s(name)),
         'elsewhere': lambda: chain(length.si('a'), wait.si(name).set(queue=name), length.si('abc')),
+        'all elsewhere': lambda: chain(wait.si(name).set(queue=name), length.si('abc')),
         'chunks': lambda: length.chunks([('a',), ('bc',), ('def',)], 2),
         'large task': large.s,
         'large group': lambda: group(large.s()),
