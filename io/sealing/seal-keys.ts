@@ -30,14 +30,17 @@ export type KeySource = (inUse: Buffer | undefined) => Promise<readonly [Buffer,
 export class SealKeys {
   readonly #source: KeySource;
   readonly #nowMs: () => number;
+  readonly #newNonce: (bytes: number) => Buffer;
   /** Every key that this process has read, by id. One that was replaced in the source still opens its values. */
   readonly #known = new Map<string, Buffer>();
   #inUse: Buffer | undefined;
   #reading: { readonly key: Promise<Buffer>; readonly atMs: number } | undefined;
 
-  constructor(source: KeySource, nowMs: () => number) {
+  /** Only the simulation, which must be deterministic, passes `newNonce`. */
+  constructor(source: KeySource, nowMs: () => number, newNonce: (bytes: number) => Buffer = randomBytes) {
     this.#source = source;
     this.#nowMs = nowMs;
+    this.#newNonce = newNonce;
   }
 
   /** Resolves to the key for sealing. Throws what the source throws. */
@@ -51,7 +54,7 @@ export class SealKeys {
   /** Throws what the source throws. */
   async seal(text: string, target: SealTarget): Promise<string> {
     const key = await this.load();
-    const nonce = randomBytes(ends.nonce - ends.id);
+    const nonce = this.#newNonce(ends.nonce - ends.id);
     const cipher = createCipheriv('aes-256-gcm', keyFor(key, target), nonce);
     const ciphertext = Buffer.concat([cipher.update(deflate(text)), cipher.final()]);
     return Buffer.concat([idOf(key), nonce, cipher.getAuthTag(), ciphertext]).toString('base64');

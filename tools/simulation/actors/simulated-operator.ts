@@ -218,7 +218,11 @@ export class SimulatedOperator {
       timers: this.#timers,
       nowMs: this.#nowMs,
       ports: this.#ports.ofTerm(),
-      sealKeys: new SealKeys(() => Promise.resolve([Buffer.from('the key of all simulated operators')]), this.#nowMs),
+      sealKeys: new SealKeys(
+        () => Promise.resolve([Buffer.from('the key of all simulated operators')]),
+        this.#nowMs,
+        (bytes) => Buffer.alloc(bytes),
+      ),
     };
     return runTerm(options, controllerSetups);
   }
