@@ -93,7 +93,7 @@ describe('with an object store, a list of results that is too long for a message
     expect([world.objects.size, world.got]).toEqual([0, [[upTo(2_500), {}]]]);
   });
 
-  test('is sent under a special task name, so that a worker too old to read the list fails with advice to upgrade', async () => {
+  test('is sent under a special task name, so that a worker outside pools fails with advice to use a pool', async () => {
     const { world, driver } = await begun({ chain: [map(12), reduce] });
     await world.work(12);
     const { id, raw } = world.take();
@@ -101,7 +101,9 @@ describe('with an object store, a list of results that is too long for a message
     const result = { exc_type: 'NotRegistered', exc_message: [largeListsTask], exc_module: 'celery.exceptions' };
     await world.results.store([{ id, text: JSON.stringify({ status: 'FAILURE', result, task_id: id }) }]);
     await settle();
-    expect((await seen(world, driver)).message).toMatch(/ValueUnavailable: .*too long for a message.*0\.4\.0/);
+    expect((await seen(world, driver)).message).toMatch(
+      /ValueUnavailable: .*too long for a message.*with a WorkerPool/,
+    );
   });
 
   test.each([
