@@ -1,6 +1,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
+import { markAsRepublished } from '#core/celery/amqp-message.ts';
 import { promotedRunAnnotation } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
@@ -177,7 +178,8 @@ test('arguments hidden by `argsrepr` appear in no Workflow spec, but a retried t
   expect(lab.calls('sesame')).toHaveLength(2);
   const specs = [...(await site.objects()).map(({ spec }) => spec), (await site.store.read(nameOf(quiet)))?.spec];
   expect(specs.at(-1)).toMatchObject({ args: ['(not shown)'] });
-  expect(JSON.stringify(specs)).not.toContain('sesame');
+  const unsealed = await readUnsealed(lab.cluster.api, 'site', nameOf(id));
+  expect(JSON.stringify([specs, unsealed.spec])).not.toContain('sesame');
 });
 
 test('a new operator leader continues the canvases that run without a Workflow object, and deletes none as orphaned', async () => {
@@ -341,10 +343,10 @@ test("on RabbitMQ, each canvas that a client sends runs once while the operator'
   try {
     await expect.poll(async () => (await transport.waiting(['patient'])).get('patient')).toBe(0);
     const ids = Array.from({ length: 60 }, () => randomUUID());
-    const texts = [...ids, ...ids.slice(0, 10)].map((id, at) =>
-      messageOf(call('gate', 'rabbit'), 'patient', id, runKinds[at % 2]),
-    );
-    await transport.publish(texts.map((text) => ({ queue: 'patient', priority: 0, text })));
+    const texts = ids.map((id, at) => messageOf(call('gate', 'rabbit'), 'patient', id, runKinds[at % 2]));
+    // Without the mark of a redelivery, an equal message is a second call, which runs again.
+    const redelivered = texts.slice(0, 10).map((text) => markAsRepublished(text));
+    await transport.publish([...texts, ...redelivered].map((text) => ({ queue: 'patient', priority: 0, text })));
     await lab.untilCalled('rabbit');
     await expect.poll(async () => (await there.store.counts()).Live).toBe(20);
     expect(new Set(await Promise.all(ids.map(there.kindOf)))).toEqual(new Set(['usual', undefined]));
