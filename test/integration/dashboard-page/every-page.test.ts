@@ -95,7 +95,7 @@ describe('a hanging task that belongs to no Workflow', () => {
 });
 
 test('the dashboard can suspend, resume and start a CronWorkflow, and shows a read-only user no buttons', async () => {
-  const workflow = { task: 'load', kwargs: { until: { $schedule: 'time' } } };
+  const workflow = { task: 'same', kwargs: { value: { $schedule: 'time' } } };
   await lab.space.create('CronWorkflow', 'leap', { cron: ['0 0 29 2 *'], timeZone: 'Asia/Tokyo', workflow });
   const viewer = await open('#/schedules', 'viewer');
   await viewer.getByRole('link', { name: 'leap' }).waitFor();
@@ -109,7 +109,7 @@ test('the dashboard can suspend, resume and start a CronWorkflow, and shows a re
   await confirm(page, 'Start now');
   await page.getByRole('heading', { level: 1, name: /^leap-now-/ }).waitFor();
   await page.getByText('Succeeded').first().waitFor();
-  const given = ['-l', 'arpeggio.dev/cron-workflow=leap', '-o', 'jsonpath={.items[*].spec.kwargs.until}'];
+  const given = ['-l', 'arpeggio.dev/cron-workflow=leap', '-o', 'jsonpath={.items[*].spec.kwargs.value}'];
   expect(await kubectl('get', 'awf', ...given)).toMatch(/^[\d-]+T[\d:]+\+09:00$/);
 });
 
