@@ -4,13 +4,12 @@ import { pastSelectionOf } from '#core/queue-contents/select-past-workflows.ts';
 import { pastWorkflowColumns, showPastWorkflow, type PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow.ts';
-import { isConfidentialPastRun } from '#core/resources/sealing/sealed-run.ts';
 import type { PastRunKey } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { invalidToken } from '../serving/continue-token.ts';
 import { deletePastRun, findRunToDelete } from './delete-past-run.ts';
 import type { HistoryDeps } from './history-stores.ts';
-import { findPastRun, findRunOfSource, pastRuns, type PastRun } from './past-runs.ts';
+import { findPastRun, findRunOfSource, pastRuns } from './past-runs.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from './served-resource.ts';
 import { redactPastWorkflow } from './redacted-runs.ts';
 
@@ -48,7 +47,7 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
     for await (const run of pastRuns(this.#history, { namespace, last, hint }, warnings)) {
       if (run.endedAtMs < sinceMs) break;
       const object = showPastWorkflow(run.summary, run.location.namespace);
-      if (isWanted(object)) items.push(await withConfidentiality(object, run));
+      if (isWanted(object)) items.push(object);
       if (items.length >= Math.min(limit, MAX_PAGE_SIZE) || performance.now() > endsAtMs)
         return { items, warnings, next: encodeCursor(run) };
     }
@@ -69,18 +68,6 @@ export class PastWorkflows implements ServedResource<PastWorkflow> {
   remove(ref: ObjectRef): Promise<boolean> {
     return deletePastRun(this.#history, ref);
   }
-}
-
-/**
- * Marks a listed run whose result is confidential. If 0.9.0 recorded a renamed copy of a sent canvas, only the spec shows
- * that, and lists omit the spec. If the spec cannot be read, the result counts as confidential.
- */
-async function withConfidentiality(run: PastWorkflow, { location, uid }: PastRun): Promise<PastWorkflow> {
-  const hasResult = run.result !== undefined || run.resultJson !== undefined;
-  if (!hasResult || run.template !== undefined || run.schedule !== undefined || isConfidentialPastRun(run)) return run;
-  const details = await location.store.details(uid).catch(() => undefined);
-  const isPublic = details !== undefined && !isConfidentialPastRun({ ...run, spec: details.spec });
-  return isPublic ? run : { ...run, confidential: 'ArgumentsAndResult' };
 }
 
 function encodeCursor({ endedAtMs, uid }: PastRunKey): string {

@@ -2,25 +2,19 @@ import { expect, test } from 'vitest';
 import { parseSummary } from '#core/history/past-run.ts';
 import type { StoredSummary } from '#io/history/history-store.ts';
 import { pastRuns } from '#data-api/contents/past-runs.ts';
-import { PastWorkflows } from '#data-api/contents/past-workflows.ts';
 import type { HistoryDeps } from '#data-api/contents/history-stores.ts';
 
 /** As many namespaces, each with a hundred runs in PostgreSQL. Counts the runs that were read. */
-function historyOf(
-  namespaces: number,
-  fields = {},
-  details?: () => Promise<object>,
-): { history: HistoryDeps; read: () => number } {
+function historyOf(namespaces: number): { history: HistoryDeps; read: () => number } {
   let read = 0;
   const queues = Array.from({ length: namespaces }, (_, n) => ({
     metadata: { namespace: `n${n}` },
     spec: { connection: 'redis' },
   }));
   const runOf = (uid: string, endedAtMs: number): StoredSummary => {
-    return { uid, endedAtMs, summary: parseSummary(JSON.stringify({ uid, workflow: 'nightly', ...fields }))! };
+    return { uid, endedAtMs, summary: parseSummary(JSON.stringify({ uid, workflow: 'nightly' }))! };
   };
   const storeOf = (namespace: string) => ({
-    details,
     pageAfter: (last: { endedAtMs: number } | undefined, most: number) => {
       const from = last?.endedAtMs ?? 101;
       const page = Array.from({ length: Math.min(most, from - 1) }, (_, at) =>
@@ -55,19 +49,4 @@ test('all past runs are listed, the latest first, however small the pages are', 
   for await (const run of pastRuns(history, { namespace: undefined, hint: {} }, [])) ends.push(run.endedAtMs);
   expect(ends).toHaveLength(15_000);
   expect(ends).toEqual(ends.toSorted((one, other) => other - one));
-});
-
-test.each([
-  [
-    'hides the result of a renamed copy of a sent canvas',
-    () => Promise.resolve({ spec: { celeryCanvas: 'AAAA' } }),
-    undefined,
-  ],
-  ['hides the result of a run whose spec cannot be read', () => Promise.reject(new Error('no reply')), undefined],
-  ['shows the result of an applied Workflow', () => Promise.resolve({ spec: { task: 'a' } }), 'hunter2'],
-])('for the role view, a list of past runs that 0.9.0 recorded %s', async (_what, details, shown) => {
-  const served = new PastWorkflows(historyOf(1, { result: 'hunter2' }, details).history);
-  const { items } = await served.list({ namespace: undefined, labels: [], fields: [], limit: 1, after: undefined });
-  expect(items.map(({ result }) => result)).toEqual(['hunter2']);
-  expect(items.map((run) => served.redact(run).result)).toEqual([shown]);
 });
