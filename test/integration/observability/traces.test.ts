@@ -6,6 +6,7 @@ import type { RunningOperator } from '#operator/operator.ts';
 import { runWithOrigin, type TaskContext } from '#worker/tasks/context.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { celeryPython, runPython, startCeleryWorker, withOpenTelemetry } from '../../support/celery/celery.ts';
+import { startTestDataApi } from '../../support/data-api.ts';
 import { kubectlOf } from '../../support/kubernetes/kubectl.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { startTraceCollector, type CollectedSpan, type TraceCollector } from '../../support/servers/trace-collector.ts';
@@ -111,6 +112,10 @@ test.each([
     const traceId = digit.repeat(32);
     const headers = { traceparent: `00-${traceId}-b7ad6b7169203331-01`, tracestate: 'shop=1', baggage: 'tenant=a' };
     const kubernetes = { kubeconfig: lab.cluster.kubeconfigPath, namespace: 'traces' };
+    if (way === 'Kubernetes') {
+      const dataApi = await startTestDataApi(lab.cluster, '127.7.1.212');
+      onTestFinished(() => dataApi.stop());
+    }
     const app = new Client(way === 'broker' ? await withCanvasQueue('workflows', {}) : { kubernetes });
     onTestFinished(() => app.close());
     const [square, baggage] = [app.task('square', { queue: 'on-wire' }), app.task('baggage', { queue: 'on-wire' })];
