@@ -62,6 +62,7 @@ export default defineConfig({
       suite('conformance', inOneProcess),
       suite('end-to-end', withPrograms),
       suite('servers', { env: pinnedPython }),
+      suite('gpu', withPrograms),
       suite('integration', { ...withPrograms, ...slowPolling, env: { ...withPrograms.env, ...pinnedPython } }),
       suite('cluster', { testTimeout: 900_000, hookTimeout: 1_800_000, fileParallelism: false, env: pinnedPython }),
     ],

@@ -37,7 +37,7 @@ const STAGES: readonly Stage[] = [
     ],
     [{ suites: ['cluster'], fileConcurrency: 1, timerSlackMs: 2 }],
   ],
-  [[{ suites: ['integration'], fileConcurrency: 4, timerSlackMs: 2 }]],
+  [[{ suites: ['gpu', 'integration'], fileConcurrency: 4, timerSlackMs: 2 }]],
 ];
 
 /** The stages, reduced to these suites. */

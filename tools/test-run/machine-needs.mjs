@@ -64,7 +64,7 @@ const needs = [
   program('git', ['unit', 'integration'], 'git'),
   program('docker-registry', ['integration', 'cluster'], 'docker-registry'),
   program('promtool', ['integration'], 'prometheus'),
-  { ...program('cc', ['integration', 'cluster'], 'gcc'), packages: ['gcc', 'libc6-dev'] },
+  { ...program('cc', ['gpu', 'integration', 'cluster'], 'gcc'), packages: ['gcc', 'libc6-dev'] },
   program('nft', ['integration'], 'nftables'),
   program('ip', ['integration'], 'iproute2'),
   {

@@ -13,7 +13,7 @@ const withServers: readonly SuiteName[] = ['servers', 'integration'];
 const LISTS = [
   [
     { name: 'Kubernetes', neededBy: [...withServers, 'cluster'] },
-    { name: 'the stand-in for the GPU driver', neededBy: ['integration', 'cluster'] },
+    { name: 'the stand-in for the GPU driver', neededBy: ['gpu', 'integration', 'cluster'] },
     { name: "NVIDIA's device plugin", neededBy: ['cluster'], isForFullRun: true },
     { name: 'asynq', neededBy: ['integration'], isForFullRun: true },
   ],

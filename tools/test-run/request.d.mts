@@ -7,6 +7,7 @@ export type SuiteName =
   | 'conformance'
   | 'end-to-end'
   | 'servers'
+  | 'gpu'
   | 'integration'
   | 'cluster';
 

@@ -3,7 +3,7 @@
 /** They need Node, Python and `redis-server`, and no root. */
 export const QUICK_SUITES = ['static', 'unit', 'golden', 'scenarios', 'simulation', 'conformance', 'end-to-end'];
 /** They need Kubernetes, which Go builds, and the servers of conda-forge. */
-export const OTHER_SUITES = ['servers', 'integration', 'cluster'];
+export const OTHER_SUITES = ['servers', 'gpu', 'integration', 'cluster'];
 export const SUITES = [...QUICK_SUITES, ...OTHER_SUITES];
 
 export const USAGE = `usage: npm test -- [WHICH SUITES] [WHICH FILES] [--full] [--repeat=N] [--list] [--keep-times]

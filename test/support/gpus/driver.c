@@ -45,23 +45,60 @@ static int hasFirmwareFault(Gpu gpu) { return gpu.code == NVML_ERROR_RESET_REQUI
 
 int cuDriverGetVersion(int *version) { *version = CUDA_VERSION; return 0; }
 
+// CUDA does not survive a fork. All devices share one primary context here.
+static pid_t initializedIn;
+static int contextReferences, stickyError;
+#define NEED_INIT if (initializedIn != getpid()) return 3
+
 int cuInit(unsigned flags) {
+  if (initializedIn && initializedIn != getpid()) return 3;
   State state = readState();
   if (state.cuda) return act(state.cuda);
   for (unsigned at = 0; at < state.count; at++)
     if (state.gpus[at].code && !hasFirmwareFault(state.gpus[at])) return 999;
-  return state.count ? 0 : 100;
+  if (!state.count) return 100;
+  initializedIn = getpid();
+  return 0;
 }
+
+int cuDevicePrimaryCtxGetState(int device, unsigned *flags, int *isActive) {
+  NEED_INIT;
+  *isActive = !device && contextReferences;
+  return 0;
+}
+
+int cuDevicePrimaryCtxRetain(void **context, int device) {
+  NEED_INIT;
+  *context = &contextReferences;
+  contextReferences++;
+  return 0;
+}
+
+int cuDevicePrimaryCtxRelease_v2(int device) { NEED_INIT; contextReferences--; return 0; }
+int cuCtxPushCurrent_v2(void *context) { NEED_INIT; return 0; }
+int cuCtxPopCurrent_v2(void **context) { NEED_INIT; return 0; }
+int cuThreadExchangeStreamCaptureMode(int *mode) { NEED_INIT; return 0; }
+int cuStreamQuery(void *stream) { NEED_INIT; return stickyError; }
+
+// Not of CUDA: the stand-in for PyTorch calls it in place of a kernel that faults.
+void standInFault(int code) { stickyError = code; }
 
 // CUDA shows only one MIG device.
 int cuDeviceGetCount(int *count) {
+  NEED_INIT;
   State state = readState();
   *count = state.gpus[0].migDevices ? 1 : state.count;
   return 0;
 }
 
 int cuGetErrorName(int code, const char **name) {
-  *name = code == 100 ? "CUDA_ERROR_NO_DEVICE" : code == 803 ? "CUDA_ERROR_SYSTEM_DRIVER_MISMATCH" : "CUDA_ERROR_UNKNOWN";
+  switch (code) {
+    case 100: *name = "CUDA_ERROR_NO_DEVICE"; break;
+    case 700: *name = "CUDA_ERROR_ILLEGAL_ADDRESS"; break;
+    case 710: *name = "CUDA_ERROR_ASSERT"; break;
+    case 803: *name = "CUDA_ERROR_SYSTEM_DRIVER_MISMATCH"; break;
+    default: *name = "CUDA_ERROR_UNKNOWN";
+  }
   return 0;
 }
 

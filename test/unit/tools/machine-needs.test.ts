@@ -26,7 +26,7 @@ const all = ['--all'];
 
 test.each<[why: string, change: Change, words: string[], lacks: RegExp[]]>([
   ['has everything', {}, all, []],
-  ['is a Mac', { platform: 'darwin' }, all, [/^Linux \(for servers, integration, cluster\): use/]],
+  ['is a Mac', { platform: 'darwin' }, all, [/^Linux \(for servers, gpu, integration, cluster\): use/]],
   [
     'has no root, no Go, no micromamba and little disk, and runs npm test',
     { isRoot: false, without: ['go', 'micromamba', 'docker', 'openssl'], freeGigabytes: 2 },
