@@ -41,10 +41,8 @@ export function workerEntries(): Record<string, string> {
   const threads = readdirSync(join(ROOT, 'worker-image'), { recursive: true, encoding: 'utf8' }).filter((path) =>
     path.endsWith('-thread.ts'),
   );
+  const programs = ['main.ts', 'gpus/call-driver.ts', 'tasks/prepare/prepare-image.ts', 'tasks/prepare/split-image.ts'];
   return Object.fromEntries(
-    ['main.ts', 'tasks/prepare/prepare-image.ts', 'tasks/prepare/split-image.ts', ...threads].map((path) => [
-      basename(path, '.ts'),
-      join(ROOT, 'worker-image', path),
-    ]),
+    [...programs, ...threads].map((path) => [basename(path, '.ts'), join(ROOT, 'worker-image', path)]),
   );
 }

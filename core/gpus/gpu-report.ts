@@ -26,8 +26,6 @@ export const gpuTimes = {
   retryMs: 10_000,
   /** Between two samples of NVML. */
   sampleMs: 2_000,
-  /** Between two samples of `nvidia-smi`, each of which costs a process. */
-  smiSampleMs: 5_000,
 } as const;
 
 /** Why a worker measures nothing, or only memory (`Mig`). */

@@ -64,7 +64,7 @@ function whyUnverified({ reports, unknownBecause }: GpuFacts): string {
   if (unknownBecause === 'OtherVendor') return 'workers check only NVIDIA GPUs';
   return reports.includes(undefined)
     ? 'a worker has reported no check of its GPUs'
-    : 'a worker could not start the driver to check it. A TypeScript worker needs nvidia-smi for that';
+    : 'a worker could not start the process that checks its GPUs; its log may say why';
 }
 
 function unverified(message: string): Verdict {

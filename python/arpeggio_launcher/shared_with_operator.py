@@ -320,7 +320,6 @@ GPU_TIMES = {
     "timeoutMs": 30000,
     "retryMs": 10000,
     "sampleMs": 2000,
-    "smiSampleMs": 5000,
 }
 GPU_SAMPLE_LIMITS = {
     "waiting": 256,

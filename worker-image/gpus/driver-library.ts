@@ -1,4 +1,4 @@
-// Finds out whether NVIDIA's libcuda.so.1 loads, and makes it load where it is only in GKE's folder.
+// Makes NVIDIA's libcuda.so.1 load where it is only in GKE's folder.
 // `python/arpeggio_launcher/gpus/search_path.py` does the same for Celery workers.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -6,15 +6,8 @@ import { join } from 'node:path';
 import { jsonIn, objectOf } from '#core/base/json-fields.ts';
 import { gkeDriverFolder, gpuTimes, gpuVariable, type GpuSettings } from '#core/gpus/gpu-report.ts';
 
-/** Node cannot call the library. It can load it as an addon, and then complains that it is none. */
-const script = `try { process.dlopen({ exports: {} }, 'libcuda.so.1') } catch ({ message }) {
-  if (!message.includes('self-register')) { console.log(message); process.exitCode = 1 } }`;
-
-/** The command prints the loader's error, and fails, if the library does not load. */
-export const loadCommand = [process.execPath, '-e', script] as const;
-
-/** `NODE_OPTIONS` may preload an agent, which has no business in that command. */
-export function loadEnvironment(): NodeJS.ProcessEnv {
+/** `NODE_OPTIONS` may preload an agent, which has no business in a process that calls the driver. */
+export function driverEnvironment(): NodeJS.ProcessEnv {
   return { ...process.env, NODE_OPTIONS: '' };
 }
 
@@ -28,9 +21,8 @@ export function useGkeDriver({ gkeFolder = gkeDriverFolder }: GpuSettings): void
   const { LD_LIBRARY_PATH = '', PATH = '' } = process.env;
   const libraries = join(gkeFolder, 'lib64');
   if (!existsSync(join(libraries, 'libcuda.so.1')) || LD_LIBRARY_PATH.split(':').includes(libraries)) return;
-  const [program, ...args] = loadCommand;
-  const options = { env: loadEnvironment(), timeout: gpuTimes.timeoutMs, killSignal: 'SIGKILL' } as const;
-  if (spawnSync(program, args, options).status === 0) return;
+  const options = { env: driverEnvironment(), timeout: gpuTimes.timeoutMs, killSignal: 'SIGKILL' } as const;
+  if (spawnSync(process.execPath, ['-e', "require('node:ffi').dlopen('libcuda.so.1')"], options).status === 0) return;
   const appended = (list: string, folder: string): string => (list === '' ? folder : `${list}:${folder}`);
   process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...process.argv.slice(1)], {
     ...process.env,

@@ -1,36 +1,24 @@
-// Checks the NVIDIA GPUs of a TypeScript worker before it loads its tasks, and then samples them every few seconds.
-// `python/arpeggio_launcher/gpus/` does the same for Celery workers, with the driver's libraries.
+// The worker's side of `gpu-reports.ts`: waits for the check before the tasks load, passes on reports and readings, and
+// says when a required GPU is lost. `python/arpeggio_launcher/gpus/watch.py` does the same for Celery workers.
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
-import { defined } from '#core/base/defined.ts';
 import { unusableImageExitCode } from '#core/celery/launcher-protocol.ts';
-import { gpuRefusalReason, gpuTimes, isGpuFault, type GpuReport, type GpuSettings } from '#core/gpus/gpu-report.ts';
-import type { GpuSample } from '#core/gpus/gpu-use.ts';
+import { gpuRefusalReason, isGpuFault, type GpuReport, type GpuSettings } from '#core/gpus/gpu-report.ts';
 import type { WorkerLog } from '../runtime/worker-ports.ts';
-import { compareRuntimes } from './cuda-runtimes.ts';
-import { loadCommand, loadEnvironment } from './driver-library.ts';
-import { NvidiaSmi, runWithLimit, type SmiDevice, type SmiReading } from './nvidia-smi.ts';
-
-export type GpuReading = Omit<GpuSample, 'attempts'>;
+import { GpuReports, type GpuReading, type GpuUpdate } from './gpu-reports.ts';
 
 export class GpuMonitor {
   report: GpuReport = { reason: 'Unverified' };
   /** Gets each reading that is of this pod alone. */
   onReading: ((reading: GpuReading) => void) | undefined;
-  readonly #settings: GpuSettings & Record<keyof typeof gpuTimes, number>;
-  readonly #smi: NvidiaSmi;
+  readonly #isRequired: boolean;
+  readonly #updates: AsyncGenerator<GpuUpdate, never>;
   readonly #log: WorkerLog;
-  /** How many devices the first good reading had. */
-  #devices = 0;
-  #isShared = process.env['CUDA_MPS_PIPE_DIRECTORY'] !== undefined;
-  #hasSeenLoss = false;
-  #runtimes: Partial<GpuReport> = {};
 
   constructor(settings: GpuSettings, log: WorkerLog) {
-    this.#settings = { ...gpuTimes, ...settings };
-    this.#smi = new NvidiaSmi(settings, this.#settings.timeoutMs);
+    this.#isRequired = settings.isRequired;
+    this.#updates = new GpuReports(settings).updates();
     this.#log = log;
   }
 
@@ -42,92 +30,38 @@ export class GpuMonitor {
     const marker = join(tmpdir(), `arpeggio-${podUid}-${gpuRefusalReason}`);
     const hasReported = existsSync(marker);
     rmSync(marker, { force: true });
-    const [hasNeighbours] = await Promise.all([this.#smi.hasProcesses(), this.#check()]);
-    this.#isShared ||= hasNeighbours;
-    if (this.#isShared && this.report.reason === 'Verified') this.report = { ...this.report, unmeasured: 'Shared' };
-    while (this.#settings.isRequired && isGpuFault(this.report.reason)) {
+    await this.#receive();
+    while (this.#lacksRequiredGpu()) {
       if (!hasReported && tryToWrite(marker, '')) {
         tryToWrite('/dev/termination-log', `${gpuRefusalReason}: ${this.report.reason}: ${this.report.error}`, 'r+');
         process.exit(unusableImageExitCode);
       }
-      await sleep(this.#settings.retryMs);
-      await this.#check();
+      await this.#receive();
     }
   }
 
   /** Calls `onReport` now and after each reading. It ends once a required GPU is lost, which `hasStopped` says. */
   async follow(onReport: (report: GpuReport) => void): Promise<void> {
-    const { isRequired, smiSampleMs, retryMs } = this.#settings;
-    while (!(isRequired && this.report.reason === 'GpuLost')) {
+    while (!this.#lacksRequiredGpu()) {
       onReport(this.report);
-      const isFailing = this.report.reason !== 'Verified' || this.report.unmeasured === 'NoReading';
-      await sleep(isFailing ? retryMs : smiSampleMs, undefined, { ref: false });
-      // A worker with a required check has passed it, and a driver that only hangs later must not stop it.
-      if (this.report.reason === 'DriverMissing') await this.#check();
-      else this.#apply(await this.#smi.read(), isRequired || this.#devices > 0);
+      await this.#receive();
     }
     this.#log.warn({}, 'this pod takes no more tasks, because it has lost a GPU; delete it once its tasks have ended');
     onReport({ ...this.report, hasStopped: true });
   }
 
-  async #check(): Promise<void> {
-    const loading = runWithLimit(loadCommand, this.#settings.timeoutMs, loadEnvironment());
-    const [{ end, output }, reading, runtimes] = await Promise.all([
-      loading,
-      this.#smi.read(),
-      compareRuntimes(this.#smi),
-    ]);
-    this.#runtimes = runtimes;
-    if (end === 1) this.#setReport({ reason: 'DriverMissing', error: output.trim() });
-    else this.#apply(reading, false);
+  #lacksRequiredGpu(): boolean {
+    return this.#isRequired && isGpuFault(this.report.reason);
   }
 
-  #apply(reading: SmiReading, hasWorked: boolean): void {
-    if ('devices' in reading && reading.devices.length >= this.#devices) {
-      this.#hasSeenLoss = false;
-      this.#measure(reading.devices);
-    } else if ('devices' in reading) this.#lose(`nvidia-smi shows ${reading.devices.length} of ${this.#devices} GPUs`);
-    else if (!hasWorked) this.#setReport(reading.failure);
-    else if (reading.isSilent) this.#setReport({ ...this.report, unmeasured: 'NoReading' });
-    else this.#lose(reading.failure.error ?? '');
-  }
-
-  /** A loss counts when two readings in a row have shown it. */
-  #lose(error: string): void {
-    if (this.#hasSeenLoss) this.#setReport({ reason: 'GpuLost', error });
-    this.#hasSeenLoss = true;
-  }
-
-  #measure(devices: readonly SmiDevice[]): void {
-    this.#devices = devices.length;
-    const isMig = devices.some((each) => each.isMig);
-    this.#isShared ||= !isMig && devices.length < this.#settings.count;
-    const reading = { ms: this.#settings.smiSampleMs * devices.length, ...figuresOf(devices) };
-    let unmeasured: GpuReport['unmeasured'];
-    if (this.#isShared) unmeasured = 'Shared';
-    else if (isMig) unmeasured = 'Mig';
-    else this.onReading?.(reading);
-    if (reading.percent === undefined) unmeasured ??= 'NoReading';
-    this.#setReport({ reason: 'Verified', devices: devices.length, ...defined({ unmeasured }), ...this.#runtimes });
-  }
-
-  #setReport(report: GpuReport): void {
+  async #receive(): Promise<void> {
+    const { report, reading } = (await this.#updates.next()).value;
     const { reason, error } = report;
     if (error !== undefined && error !== this.report.error)
       this.#log.warn({ reason, error }, 'the GPUs of this pod do not work');
     this.report = report;
+    if (reading) this.onReading?.(reading);
   }
-}
-
-function figuresOf(devices: readonly SmiDevice[]): Omit<GpuReading, 'ms'> {
-  const percents = devices.flatMap(({ percent }) => percent ?? []);
-  const sizes = devices.flatMap(({ bytes }) => bytes ?? []);
-  return {
-    ...(percents.length < devices.length
-      ? {}
-      : { percent: percents.reduce((sum, each) => sum + each) / devices.length }),
-    ...(sizes.length < devices.length ? {} : { bytes: Math.max(...sizes) }),
-  };
 }
 
 function tryToWrite(path: string, text: string, flag = 'w'): boolean {

@@ -101,7 +101,7 @@ export const gpuUseStatusSchema = z
       .exactOptional()
       .describe(
         'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same ' +
-          'GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML or nvidia-smi ' +
+          'GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML ' +
           'is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.',
       ),
   })

@@ -104,7 +104,7 @@ async function open(runtime: 'TypeScript' | 'prefork' | 'gevent' | 'solo', optio
   });
   const pod = await vi.waitUntil(async () => (await pods()).find(({ spec }) => spec.nodeName), patiently);
   const variable = (of: string) => pod.spec.containers[0].env.find((each) => each.name === of)?.value ?? '{}';
-  const times = { sampleMs: 100, smiSampleMs: 200, retryMs: 300, ...options.times };
+  const times = { sampleMs: 100, retryMs: 300, ...options.times };
   const gkeFolder = options.layout === 'GKE' ? driver : folder;
   for (const library of options.libraries ?? []) writeFileSync(join(folder, library), '');
   const searchPath = [
@@ -112,7 +112,7 @@ async function open(runtime: 'TypeScript' | 'prefork' | 'gevent' | 'solo', optio
     join(driver, 'lib64'),
     folder,
   ];
-  const onPaths = { LD_LIBRARY_PATH: searchPath.join(':'), PATH: `${driver}/bin:${process.env['PATH']}` };
+  const onPaths = { LD_LIBRARY_PATH: searchPath.join(':') };
   const env = {
     ARPEGGIO_POOL: name,
     ARPEGGIO_POD_NAMESPACE: name,
@@ -304,7 +304,7 @@ describe.each(['prefork', 'TypeScript'] as const)('a %s worker pool with GPUs', 
       await pool.start();
       await pool.space.create('Workflow', 'train', { defaultQueue: pool.name, task: 'hold', args: [pool.gate('a')] });
       await pool.begun('a');
-      const memory = unknownBecause === 'Mig' && runtime === 'prefork' ? { peakMemoryBytes: GIB } : undefined;
+      const memory = unknownBecause === 'Mig' ? { peakMemoryBytes: GIB } : undefined;
       await expect.poll(pool.use, patiently).toMatchObject({ unknownBecause, ...memory });
       await expect.poll(async () => (await pool.read()).status?.slots?.busy, patiently).toBe(1);
       expect(await pool.use()).not.toHaveProperty('meanPercent');
@@ -382,17 +382,20 @@ test.each(inFullRun('prefork', 'gevent'))(
   },
 );
 
-test('a Celery pod whose GPU stops showing its utilization has lost it only if CUDA no longer starts', async () => {
-  const pool = await open('prefork');
-  await pool.start();
-  pool.setState({ gpus: [withoutReadings] });
-  await expect.poll(pool.use, patiently).toMatchObject({ unknownBecause: 'NoReading' });
-  expect(await pool.condition()).toMatchObject({ reason: 'Verified' });
-  pool.setState({});
-  await expect.poll(pool.use, patiently).not.toHaveProperty('unknownBecause');
-  pool.setState({ cuda: 999, gpus: [withoutReadings] });
-  await expect.poll(pool.condition, patiently).toMatchObject({ reason: 'GpuLost' });
-});
+test.each(['prefork', ...inFullRun('TypeScript' as const)] as const)(
+  'a %s pod whose GPU stops showing its utilization has lost it only if CUDA no longer starts',
+  async (runtime) => {
+    const pool = await open(runtime);
+    await pool.start();
+    pool.setState({ gpus: [withoutReadings] });
+    await expect.poll(pool.use, patiently).toMatchObject({ unknownBecause: 'NoReading' });
+    expect(await pool.condition()).toMatchObject({ reason: 'Verified' });
+    pool.setState({});
+    await expect.poll(pool.use, patiently).not.toHaveProperty('unknownBecause');
+    pool.setState({ cuda: 999, gpus: [withoutReadings] });
+    await expect.poll(pool.condition, patiently).toMatchObject({ reason: 'GpuLost' });
+  },
+);
 
 test('steps that run concurrently in one pod show their GPU utilization only if each step has its own GPU', async () => {
   const state = {

@@ -4871,7 +4871,7 @@ spec:
                       format: date-time
                       description: When the measurement began. It begins again with each release.
                     unknownBecause:
-                      description: 'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML or nvidia-smi is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.'
+                      description: 'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.'
                       type: string
                       enum:
                         - Mig
