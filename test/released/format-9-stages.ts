@@ -11,7 +11,7 @@ import { setDriverState, standInDriver } from '../support/gpus/stand-in-driver.t
 import { callRedis } from '../support/redis/call.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { podOf } from './celery-container.ts';
-import { booksOf, type ConnectionLab } from './connection-lab.ts';
+import { booksOf, type ConnectionLab, type ConnectionName } from './connection-lab.ts';
 import { namespace } from './connections.ts';
 import { createQueues } from './feature-stages.ts';
 import { begin, untilStatusHas, waitsAfter } from './format-3-stages.ts';
@@ -36,24 +36,29 @@ export async function runningPods(lab: ConnectionLab, pool: string): Promise<rea
   return items.filter(({ metadata, status }) => status?.phase === 'Running' && !metadata?.deletionTimestamp);
 }
 
+interface ServeImageOptions {
+  readonly variables?: Readonly<Record<string, string>>;
+  readonly connection?: ConnectionName;
+}
+
 /** Starts the worker of the pool's pod with this image. The pool serves the queue of its own name. */
-async function serveImage(
+export async function serveImage(
   lab: ConnectionLab,
   pool: string,
   image: string,
-  variables: Readonly<Record<string, string>> = {},
+  { variables = {}, connection = 'arpeggio' }: ServeImageOptions = {},
 ): Promise<WorkerProcess> {
   const find = async () => (await runningPods(lab, pool)).find(({ spec }) => spec?.containers[0]?.image === image);
   await until(`pool ${pool} runs ${image}`, patience, async () => (await find()) !== undefined);
   const { name = '', uid: podUid = '' } = (await find())!.metadata!;
   const env = { ARPEGGIO_POOL: pool, ARPEGGIO_POD_NAME: name, ARPEGGIO_POD_NAMESPACE: namespace, ...variables };
-  const worker = await lab.startWorker({ queues: pool, podUid, env });
+  const worker = await lab.startWorker({ connection: lab.connections[connection], queues: pool, podUid, env });
   await untilStatusHas(lab, 'WorkerPool', pool, /"readyReplicas":1/);
   return worker;
 }
 
-async function createPool(lab: ConnectionLab, name: string, spec: object): Promise<void> {
-  await lab.space.create('TaskQueue', name, {});
+export async function createPool(lab: ConnectionLab, name: string, spec: object, queueSpec = {}): Promise<void> {
+  await lab.space.create('TaskQueue', name, queueSpec);
   await lab.space.create('WorkerPool', name, { queues: [name], image: 'shop:1', replicas: 1, ...spec });
 }
 
@@ -78,17 +83,17 @@ export async function failingRelease(lab: ConnectionLab, verdict: 'Failing' | 'U
 }
 
 /** A run waits for a release whose pod is never scheduled. */
-export async function awaitedRelease(lab: ConnectionLab): Promise<void> {
+export async function awaitedRelease(lab: ConnectionLab, waitForRelease = 'Required'): Promise<void> {
   await createPool(lab, 'rolling', {});
   const worker = await serveImage(lab, 'rolling', 'shop:1');
   await lab.change('WorkerPool', 'rolling', { image: 'shop:2', schedulerName: 'absent' });
-  const spec = { task: 'add', args: [1, 2], queue: 'rolling', waitForRelease: 'Required' };
+  const spec = { task: 'add', args: [1, 2], queue: 'rolling', waitForRelease };
   await begin(lab, 'migration', spec, ({ state }) => state === 'WaitingForRelease');
   await worker.stop('SIGTERM');
 }
 
-/** A pool follows the Deployment `native`. */
-export async function followedWorkload(lab: ConnectionLab): Promise<void> {
+/** Creates the Deployment `native`, without pods. */
+export async function createNativeDeployment(lab: ConnectionLab): Promise<void> {
   const labels = { app: 'native' };
   const template = {
     metadata: { labels },
@@ -96,6 +101,11 @@ export async function followedWorkload(lab: ConnectionLab): Promise<void> {
   };
   const spec = { replicas: 0, selector: { matchLabels: labels }, template };
   await lab.cluster.api.expect('POST', deploymentsPath, { metadata: { name: 'native' }, spec });
+}
+
+/** A pool follows the Deployment `native`. */
+export async function followedWorkload(lab: ConnectionLab): Promise<void> {
+  await createNativeDeployment(lab);
   const celery = { runtime: 'Celery', celery: { app: 'shop' } };
   await createPool(lab, 'follower', { ...celery, image: undefined, workloadRef: { name: 'native' } });
   await untilStatusHas(lab, 'WorkerPool', 'follower', /"reason":"Followed"/);
@@ -113,12 +123,13 @@ export async function gpuRuns(lab: ConnectionLab): Promise<void> {
   await createPool(lab, 'gpu', { accelerator: {} });
   const pod = await podOf(lab.cluster.api, 'gpu');
   const settings = pod.spec.containers[0].env?.find(({ name }) => name === 'ARPEGGIO_GPUS')?.value ?? '';
-  const worker = await serveImage(lab, 'gpu', 'shop:1', {
+  const variables = {
     ARPEGGIO_GPUS: JSON.stringify({ ...(JSON.parse(settings) as object), smiSampleMs: 200 }),
     GPU_STAND_IN: join(folder, 'state'),
     PATH: `${join(driver, 'bin')}:${process.env['PATH']}`,
     LD_LIBRARY_PATH: join(driver, 'lib64'),
-  });
+  };
+  const worker = await serveImage(lab, 'gpu', 'shop:1', { variables });
   await untilStatusHas(lab, 'WorkerPool', 'gpu', /"reason":"Verified"[^}]*"type":"GpusUsable"/);
   const rate = { task: 'add', args: [{ $parameter: 'rate' }, { $float: 2 }], immutable: true };
   await lab.space.create('WorkflowTemplate', 'train', {

@@ -32,7 +32,7 @@ async function bundled(checkout: string, folder: string): Promise<Archive> {
     metafile: true,
     bundle: true,
     platform: 'node',
-    target: 'node24',
+    target: 'node26',
     format: 'esm',
     outExtension: { '.js': '.mjs' },
     banner: { js: esmBanner },

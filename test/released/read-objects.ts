@@ -1,4 +1,5 @@
 import type { KubeApi } from '../../tools/cluster/kube-api.ts';
+import { operatorName, operatorNamespace } from '../support/kubernetes/chart.ts';
 import { namespace } from './connections.ts';
 import type { StoredObject } from './recording.ts';
 
@@ -11,15 +12,17 @@ const kinds = [
   ['arpeggio.dev/v1alpha1', 'workflows'],
 ] as const;
 
-/** The namespace and all objects that the operator manages there. */
+const keySecretPath = `/api/v1/namespaces/${operatorNamespace}/secrets/${operatorName}-key`;
+
+/** The namespace, all objects that the operator manages there, and the Secret with the key that opens sealed Workflows. */
 export async function readObjects(api: KubeApi): Promise<readonly StoredObject[]> {
   const lists = kinds.map(async ([apiVersion, plural]) => {
     const list = await api.expect('GET', `/apis/${apiVersion}/namespaces/${namespace}/${plural}`);
     const { kind, items } = list as { kind: string; items: readonly object[] };
     return items.map((item) => ({ apiVersion, kind: kind.replace(/List$/, ''), ...item }));
   });
-  const objects = [await api.expect('GET', `/api/v1/namespaces/${namespace}`), ...(await Promise.all(lists)).flat()];
-  return objects.map(asStored);
+  const single = [`/api/v1/namespaces/${namespace}`, keySecretPath].map((path) => api.expect('GET', path));
+  return (await Promise.all([...single, ...lists])).flat().map(asStored);
 }
 
 /** The ConfigMaps with the launchers of Celery pools. Releases up to 0.5.0 have none. */
