@@ -68,7 +68,7 @@ export const nameWorkerHeader = 'arpeggio_name_worker';
 export const onLostHeader = 'arpeggio_on_lost';
 
 /**
- * Header of a requeued message: `[retries, deliveries]`. Older workers know only this header, and not `deathsHeader`.
+ * Header of a requeued message: `[retries, deliveries]`. Messages that older releases stored lack `deathsHeader`.
  */
 export const deliveriesHeader = 'arpeggio_deliveries';
 

@@ -158,7 +158,7 @@ function describeEvaluationError(error: unknown, text: string): string {
   if (code === 'unsupported_type')
     return (
       `the condition cannot be evaluated: ${shorten(part)} is only in the value store; a condition can read the ` +
-      'small fields of a binary result, if a worker of 0.9.0 or later has stored it, but not its arrays or long fields'
+      'small fields of a binary result, unless it was stored before 0.9.0, but not its arrays or long fields'
     );
   return `the condition cannot be evaluated: ${code.replaceAll('_', ' ')} at ${shorten(part)}`;
 }

@@ -64,24 +64,4 @@ export const rabbitFamilies: readonly KeyFamily[] = [
     lingerSeconds: days,
     isFixed: true,
   },
-  {
-    keys: ['arp:older-sets'],
-    holds: 'A cache of the Celery workers of 0.9.0 in a large fleet',
-    owner: 'a connection',
-    lifetime: 'a second',
-    cap: 'one name for each worker',
-    deletedBy: 'Redis',
-    lingerSeconds: 1,
-    isFixed: true,
-  },
-  {
-    keys: ['arp:attempts', 'arp:retried', 'arp:done'],
-    holds: 'A second record of `arp:call`, which only workers of 0.9.0 write',
-    owner: 'a message',
-    lifetime:
-      'Entries last as long as `arp:call` keys while workers run. The keys expire 90 days after the last renewal',
-    cap: 'one member for each call',
-    deletedBy: 'workers, or Redis',
-    lingerSeconds: 90 * days,
-  },
 ];

@@ -96,7 +96,7 @@ export function storedRulesText(rules: TrafficRules | undefined): string | undef
  *
  * For a keyed queue the first number is always 1. Whether it really is paused follows as the sixth number, and then
  * `encodeKeyRules`. With `strictOrder`, `includeScheduled` or alternative key paths, the sixth number is 1 too, and the
- * real value comes last. Workers of 0.9.0 read this format, and Redis stores it.
+ * real value comes last. Redis stores this format, and every worker reads it.
  */
 export function encodeTrafficRules({ byKey, ...rules }: TrafficRules): string {
   if (byKey === undefined) return encodeQueueWideRules(rules);

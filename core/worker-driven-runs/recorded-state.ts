@@ -72,7 +72,7 @@ export function stateFromRecord(evidence: RecordEvidence): RecordedState {
   const { record, plan, nowMs, clockOffsetMs = 0, payloadLimits = defaultPayloadLimits } = evidence;
   const { uid, name, sentAtMs: begunAtMs } = record;
   const slots = new Uint8Array(plan.steps.length * slotBytes);
-  // A worker of an older release continues without a claim. A failure proves nothing: Celery copies it to later ids.
+  // A Celery worker outside a pool continues without a claim. A failure proves nothing: Celery copies it to later ids.
   const succeeded = new Set(evidence.seen.flatMap(({ seen, step }) => (seen === 'Succeeded' ? step : [])));
   const sent = record.steps.filter((each) => isSent(record, each) || succeeded.has(each.step));
   for (const each of sent) writeSlot(slots, each.step, publishedSlot(evidence, each));

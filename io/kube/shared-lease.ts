@@ -14,7 +14,7 @@ import { isLaterVersion } from './object.ts';
 export const partitionsAnnotation = 'arpeggio.dev/shares';
 /** Each operator has one annotation with this prefix, and changes it with each renewal. */
 const renewalPrefix = 'renewed.arpeggio.dev/';
-/** Ends that annotation from 0.10.0 on: the operator opens sealed Workflows. */
+/** An operator of 0.10.0 seals nothing while another one's annotation lacks this ending. Remove in 0.12.0. */
 const sealingMark = ' sealing';
 
 /** Maximum number of immediate attempts to join or leave, while others keep writing first. */
@@ -70,11 +70,6 @@ export class SharedLease {
           silentMs > leaseDurationMs && this.partitions.operators.length === 0
         : silentMs > leaseDurationMs || holder.split('_')[0] === pod;
     return [...this.#heartbeats].flatMap(([holder, { ms }]) => (isDead(holder, ms) ? [holder] : []));
-  }
-
-  /** Whether an operator of 0.9.0 is among the holders. */
-  get hasOlderHolder(): boolean {
-    return [...this.#heartbeats.values()].some(({ sign }) => sign?.endsWith(sealingMark) !== true);
   }
 
   /** Joins the holders. False while an operator that does not share holds the Lease. Throws `KubeError`. */

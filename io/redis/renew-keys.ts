@@ -54,9 +54,7 @@ export async function renewKeys(owner: KeyOwner): Promise<readonly OrphanedLette
   const runKeys = new RunKeys(results.prefix);
   const claimsOf = ({ prefix }: PrefixedClient): string[] => [claimKey(prefix), claimUseKey(prefix)];
   const fences = Array.from({ length: 256 }, (_, shard) => runKeys.fence(shard));
-  // Workers of 0.9.0 on RabbitMQ write these without an expiry.
-  const ofOlderWorkers = ['attempts', 'done'].map((name) => `${broker.prefix}arp:${name}`);
-  const ofBroker = [keys.declared, keys.declaredByApps(scope), keys.nodes, keys.parkedQueues, ...ofOlderWorkers];
+  const ofBroker = [keys.declared, keys.declaredByApps(scope), keys.nodes, keys.parkedQueues];
   const ofPods = podUids.flatMap((uid) => [keys.incarnationCounter(uid), keys.workerStarts(uid)]);
   const byQueue = [keys.seenQueues, `${keys.schedule}off`, keys.taken, keys.queueDeclarations];
   const [brokerEvicts, resultsEvict] = await Promise.all([mayEvict(broker), mayEvict(results)]);

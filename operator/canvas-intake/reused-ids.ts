@@ -16,7 +16,6 @@ import {
   type FirstRun,
   type SendId,
 } from '#core/from-celery/reused-id.ts';
-import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 import { readReuseLogs, reuseLogIdOf, storeReuseLog, type ReuseLog } from '#io/canvas-runs/reuse-log.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
@@ -126,8 +125,5 @@ export async function isSuperseded(run: KubeObject, results: Pick<ResultStore, '
   if (taskId === undefined) return false;
   const [log] = await readReuseLogs(results, [taskId]);
   if (log === undefined) return false;
-  const number = runNumberIn(run.metadata.name, taskId) ?? 1;
-  // A client of 0.9.0 that sends directly to the workers takes the name without a number again once it is free.
-  if (number === 1) return log.first === (run.metadata.annotations?.[canvasAnnotations.sendId] ?? '');
-  return number < (log.runs[0]?.number ?? 0);
+  return (runNumberIn(run.metadata.name, taskId) ?? 1) < (log.runs[0]?.number ?? 0);
 }

@@ -77,7 +77,7 @@ export class PromotionPolicy {
     const promoteOne = async (name: string): Promise<void> => {
       if ((await audit?.takeOver(name, promote)) === true) return;
       const ended = await store.read(name);
-      // An older release that does not know promised runs may have dropped this one.
+      // Redis may have evicted the run. Its name would then take a place in every batch.
       if (ended === undefined) await this.#liveRuns.change(name, (live) => (live ? undefined : { is: 'Remove', name }));
       if (ended === undefined || isLive(ended)) return;
       const run = promote({ ...ended, objectless: { ...ended.objectless, toldRev: ended.status?.rev } });

@@ -18,13 +18,11 @@ import type { KubeObject } from '#io/kube/object.ts';
 import type { SealKeys } from '#io/sealing/seal-keys.ts';
 import { sealResult, sealWorkflow } from '#io/sealing/sealed-workflow.ts';
 import { WorkflowEvents } from '../controllers/workflow/workflow-events.ts';
-import type { Partition } from '../partitions/partition.ts';
 
 export interface PromotionDeps {
   readonly client: KubeClient;
   readonly events: Pick<EventRecorder, 'recordEvent'>;
   readonly sealKeys: SealKeys;
-  readonly partition: Pick<Partition, 'hasOlderPeer'>;
 }
 
 export type WorkflowCreation =
@@ -33,13 +31,9 @@ export type WorkflowCreation =
   | { readonly is: 'Refused'; readonly why: string }
   | { readonly is: 'NamespaceGone' };
 
-/**
- * Creates the Workflow of a sent canvas in sealed form. An operator of 0.9.0 would end that as `Invalid`, so nothing is
- * sealed while one shares the Lease. Throws `KubeError` and `SealKeyUnavailable`.
- */
+/** Creates the Workflow of a sent canvas in sealed form. Throws `KubeError` and `SealKeyUnavailable`. */
 export async function createSealedWorkflow(wanted: KubeObject, deps: PromotionDeps): Promise<Workflow> {
-  const manifest = deps.partition.hasOlderPeer?.() === true ? wanted : await sealWorkflow(wanted, deps.sealKeys);
-  return createObject<Workflow>(deps.client, resources.workflows, manifest);
+  return createObject<Workflow>(deps.client, resources.workflows, await sealWorkflow(wanted, deps.sealKeys));
 }
 
 /** Creates the Workflow of a run, or finds the one that an earlier attempt created. Throws `KubeError`. */

@@ -12,7 +12,6 @@ const neededForMs = 60_000;
 
 /** The partition of this process. It lasts through all its terms. */
 export class LocalPartition implements Partition {
-  hasOlderPeer = (): boolean => false;
   readonly #watchCaches: readonly WatchCache[];
   readonly #timers: Timers;
   #namespaces: ReadonlySet<string> = new Set();

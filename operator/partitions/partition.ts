@@ -17,8 +17,6 @@ export interface Partition {
   onGain(listener: (namespaces: ReadonlySet<string>) => void): () => void;
   /** Reports a namespace that has work although it may have no objects, so that some operator gets it. */
   needs(namespace: string): void;
-  /** Whether an operator that cannot open sealed Workflows shares the Lease, and so may get a namespace. Default: no. */
-  readonly hasOlderPeer?: () => boolean;
 }
 
 /** The partition of an operator that leads alone. */

@@ -26,7 +26,6 @@ export function runPartitioned(options: PartitioningOptions, signal: AbortSignal
   const rules = { groupOf: mergeNamespaceGroups(config.sharedConnections), busy: config.busyNamespaces ?? [] };
   const demand = (): NamespaceDemand => ({ ...rules, inUse: partition.inUse });
   const lease = new SharedLease({ ...options.lease, demand, timers, durationSeconds: leaseTimes.durationSeconds });
-  partition.hasOlderPeer = () => lease.hasOlderHolder;
   const hold = (held: AbortSignal, leadership: Leadership): Promise<void> => {
     const { isCertain } = leadership;
     const runTerm = (term: AbortSignal): Promise<void> => lead(term, leadership);

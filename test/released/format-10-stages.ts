@@ -135,7 +135,12 @@ export async function droppedStep(lab: ConnectionLab): Promise<void> {
 export async function expiredMembers(lab: ConnectionLab): Promise<void> {
   const env = { ARPEGGIO_POD_NAME: 'pod-of-members', ARPEGGIO_POD_NAMESPACE: namespace };
   const pod = { podUid: 'pod-of-members', env };
-  const worker = await lab.startWorker({ connection: lab.connections.rabbit, queues: 'members', concurrency: 1, ...pod });
+  const worker = await lab.startWorker({
+    connection: lab.connections.rabbit,
+    queues: 'members',
+    concurrency: 1,
+    ...pod,
+  });
   const source = `import time
 from celery import chord
 def call(id, **options): return app.signature('gate', [id], immutable=True, queue='members', task_id=id, **options)

@@ -66,7 +66,7 @@ async function open() {
   return { world, seen, route, edit, release, startPod, stopPod, start, work, run };
 }
 
-test('a sent canvas keeps `sameImage: false` when it is stored, in a format that 0.9.0 refuses as newer', () => {
+test('a sent canvas keeps `sameImage: false` when it is stored', () => {
   const { root } = normalise({ task: 'price', cache: { ...cache, sameImage: false } });
   const text = encodeSentCanvas({ root, finally: [], sent: { id: 'x' } });
   expect(decodeSentCanvas(text)).toMatchObject({ value: { format: 3, root: { cache: { sameImage: false } } } });

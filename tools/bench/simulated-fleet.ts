@@ -107,8 +107,7 @@ function advance(worker: Worker, hasWork: boolean, nowMs: number): object {
   const { ended } = worker;
   const running = hasWork ? SLOTS_PER_POD : 0;
   const workedMs = Math.round(ended * TASK_MS + running * (nowMs - (worker.busySinceMs ?? nowMs)));
-  const flags = { canRest: true, continuesCanvases: true, keyRulesVersion: 2 };
   const lease = { pool, queues: [pool], slots: SLOTS_PER_POD, busy: 0, concerns: {}, ended, running, workedMs };
   const tags = isChanged ? Array.from({ length: running }, () => crypto.randomUUID()) : undefined;
-  return { uid, name, lease: { ...lease, ...flags }, tags };
+  return { uid, name, lease, tags };
 }

@@ -130,7 +130,7 @@ export function measure(before: Measurements, sample: Sample): Measurements {
     atMs: nowMs,
     activeAtMs: isActive ? nowMs : before.activeAtMs,
     forecast: advanceForecast(before.forecast, { timeMs, workedMs, growth: waiting - waitedBefore }, model),
-    budget: advanceBudget(before.budget, { timeMs, workedMs, ...pause, ...budgetUseOf(known, step.begun, sample) }),
+    budget: advanceBudget(before.budget, { timeMs, ...pause, ...budgetUseOf(known, step.begun, sample) }),
     results: advanceResults(before.results, { timeMs, workedMs, slotMs, begun }),
     work: workUntil(before, seen),
     ...withNewTasks(known, step.arrived, sample),

@@ -5,8 +5,6 @@ import { startsInTime, type PoolModel } from './pool-model.ts';
 /** Moving sums over about a day. */
 export interface WaitBudget {
   readonly timeMs: number;
-  /** Not used, but an operator of 0.9.0 discards a checkpoint without it. */
-  readonly workedMs: number;
   readonly tasks: number;
   /** Tasks that began late, although more pods could have prevented it. */
   readonly late: number;
@@ -20,7 +18,6 @@ export interface WaitBudget {
 
 export const emptyBudget: WaitBudget = {
   timeMs: 0,
-  workedMs: 0,
   tasks: 0,
   late: 0,
   cold: 0,
@@ -39,7 +36,6 @@ export function advanceBudget(before: WaitBudget, step: WaitBudget): WaitBudget 
   const tasks = before.tasks * kept + step.tasks;
   return {
     timeMs: before.timeMs * kept + Math.min(step.timeMs, periodMs * (1 - kept)),
-    workedMs: before.workedMs * kept + step.workedMs,
     tasks,
     // The debt is limited, so that one incident does not keep spare pods for days.
     late: Math.min(before.late * kept + step.late, 2 * allowedLate * tasks + 5),

@@ -66,7 +66,7 @@ local function openApplicationHeaders(messages)
   end
 
   -- Adds a line that says where the compared arguments, or the rule's key, have whole floats. It names no header. The
-  -- name of a group does not tell `1.0` from `1`, because workers of 0.9.0 must compute the same name.
+  -- name of a group does not tell `1.0` from `1`, because Redis has groups under such names.
   local function collectFloats(message, rule, lines)
     local marked = messages.withMarkedFloats(message)
     rule.paths = rule.paths or {rule.key, unpack(rule.fallbackKeys or {})}

@@ -37,8 +37,7 @@ local function openGroupFinder(keyQueues, store, encodings, appHeaders, exclusio
     return names[1]
   end
 
-  -- The first of several equal calls is stored under a name that does not depend on its headers. Workers of 0.9.0 look
-  -- for its group there.
+  -- The first of several equal calls is stored under a name that does not depend on its headers.
   local function findAmongEqualCalls(message, names, headers)
     local exclusion, group = firstNameInUse(names)
     local hasExclusion = exclusions.hasExclusionGroup(exclusion)

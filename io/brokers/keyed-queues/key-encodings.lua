@@ -2,8 +2,7 @@
 -- UUID, date, time or Decimal as a tagged object, while a URL or a webhook gives a plain string.
 --
 -- The stored `perKey` keys, and the names that identify equal `unique` calls, use the encoding that the client sent.
--- Workers of 0.9.0 compute them that way, and must find the same entries. So each lookup also tries the other
--- encodings.
+-- So each lookup also tries the other encodings.
 
 -- Uses `store` (`store.lua`) and `messages` (`read-message.lua`). Adds the methods for scripts to `keyQueues`.
 local function openKeyEncodings(keyQueues, store, messages)

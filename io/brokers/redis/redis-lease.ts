@@ -58,18 +58,7 @@ export class RedisLease {
     const keys = [this.#keys.lease(this.#incarnation), unacked, unackedIndex, this.#keys.incarnationCounter(podUid)];
     const lost: string[] = [];
     for (let start = 0; start === 0 || start < tags.length; start += TAG_BATCH_SIZE) {
-      const args = [
-        JSON.stringify({
-          ...report,
-          // Only an operator of 0.9.0 reads these three.
-          canRest: true,
-          keyRulesVersion: 2,
-          continuesCanvases: true,
-        }),
-        LEASE_MS,
-        number,
-        ...tags.slice(start, start + TAG_BATCH_SIZE),
-      ];
+      const args = [JSON.stringify(report), LEASE_MS, number, ...tags.slice(start, start + TAG_BATCH_SIZE)];
       lost.push(...((await withBrokerErrors(renewLease.run(this.#client, keys, args))) as string[]));
     }
     return lost;

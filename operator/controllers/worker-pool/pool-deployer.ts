@@ -214,11 +214,7 @@ function mayResize(problem: PoolProblem, { queues, demand }: PoolObservation): b
 
 /** Adds to a refusal what it means for the pool's work. */
 function withEffect(refusal: PoolProblem, resized: Result<Deployment, string>): PoolProblem {
-  if (!resized.ok) {
-    const isRoleOld = resized.error.includes('cannot patch resource "deployments/scale"');
-    const advice = isRoleOld ? ' until the operator may patch deployments/scale, as the chart allows' : '';
-    return { ...refusal, message: `the pool cannot be resized${advice}: ${refusal.message}` };
-  }
+  if (!resized.ok) return { ...refusal, message: `the pool cannot be resized: ${refusal.message}` };
   return { reason: refusal.reason, ...reportCause('PreviousTemplate', { detail: refusal.message }) };
 }
 

@@ -137,8 +137,6 @@ def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:
         'celery': celery.__version__,
         'kombu': kombu.__version__,
         'broker': 'RabbitMQ' if servers.is_rabbitmq else 'Redis',
-        # On RabbitMQ, workers of 0.9.0 then do not search this record for copies.
-        'recordsCalls': True,
     }
     logged = None
     while True:

@@ -100,10 +100,6 @@ class Lease:
             'slots': self.pod.slots,
             'busy': len(early),
             'queues': self.pod.queues,
-            # Only an operator of 0.9.0 reads these three.
-            'canRest': True,
-            'continuesCanvases': True,
-            'keyRulesVersion': 2,
             'isResting': is_cordon_complete,
             'early': early,
             'keepsResultBackend': self.pod.keeps_result_store,

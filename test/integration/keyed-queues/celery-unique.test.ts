@@ -164,9 +164,6 @@ describe.each(kinds)('per-key limits and deduplication of equal task calls, with
     expect((await brokerKeysOf(connection()).lrange(keys.deadLetters('celery'), 0, -1)).join()).not.toContain(
       'failure-merged',
     );
-    expect(JSON.parse((await brokerKeysOf(connection()).get(keys.lease('pod-a.1'))) ?? '')).toMatchObject({
-      keyRulesVersion: 2,
-    });
   });
 
   test('equal calls from two Workflows and a client run once, and all three get the large result', async () => {

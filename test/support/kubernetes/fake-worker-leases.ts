@@ -34,7 +34,7 @@ export function fakeWorkerLeases(
         const podEnv = new Map(spec.containers[0].env?.map(({ name, value }) => [name, value]));
         const queues = podEnv.get('ARPEGGIO_QUEUES')?.split(',');
         const slots = Number(podEnv.get('ARPEGGIO_CONCURRENCY'));
-        const lease = { pool: podEnv.get('ARPEGGIO_POOL'), slots, busy: 0, queues, canRest: true };
+        const lease = { pool: podEnv.get('ARPEGGIO_POOL'), slots, busy: 0, queues };
         for (const prefix of prefixes) {
           await redis.set(`${prefix}arp:i:${metadata.uid}`, '1', 'NX');
           await redis.set(`${prefix}arp:w:${metadata.uid}.1`, JSON.stringify(lease), 'EX', 10, 'NX');

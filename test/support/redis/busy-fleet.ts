@@ -36,10 +36,9 @@ export function addBusyPod(pipeline: ChainableCommander, podUid: string, fleet: 
   pipeline.hset(`unacked${suffix}`, ...tags.flatMap((tag) => [tag, entryOf(tag)]));
   pipeline.zadd(`unacked_index${suffix}`, ...tags.flatMap((tag) => [Math.floor(Date.now() / 1_000), tag]));
   const work = { slots, busy: slots, running: slots, ended: 1_000, workedMs: 30_000_000 };
-  const flags = { canRest: true, continuesCanvases: true, keyRulesVersion: 3, concerns: {} };
-  const lease = JSON.stringify({ pool: 'fleet', queues: [fleetQueue], ...work, ...flags });
+  const lease = JSON.stringify({ pool: 'fleet', queues: [fleetQueue], ...work, concerns: {} });
   pipeline.mset(`arp:i:${podUid}`, 1, `arp:w:${podUid}.1`, lease);
   pipeline.zadd(`arp:health:pool:${fleetPool}`, Date.now(), podUid);
-  const about = JSON.stringify({ queues: [fleetQueue], broker: 'Redis', recordsCalls: true });
+  const about = JSON.stringify({ queues: [fleetQueue], broker: 'Redis' });
   if (runtime === 'Celery') pipeline.hset('arp:books', unackedSetOf(podUid), about);
 }

@@ -2,7 +2,7 @@ import { afterEach, expect, test } from 'vitest';
 import type { Log } from '#core/base/log.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
-import { readLease, patchLease } from '#io/kube/lease-object.ts';
+import { patchLease, readLease } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
 import { partitionsAnnotation, SharedLease } from '#io/kube/shared-lease.ts';
 import { runPartitioned } from '#operator/partitions/run-partitioned.ts';
@@ -178,19 +178,11 @@ test('with 500 namespaces, an idle operator makes one API call a second when alo
   expect(await callsASecond()).toBe(4 * 5);
 });
 
-test('an operator knows while one of 0.9.0, whose renewals have no mark, shares the Lease', async () => {
+test('each renewal has the mark without which an operator of 0.10.0 would stop sealing', async () => {
   const { place, timers } = openCluster([]);
   const demand = () => ({ inUse: new Set<string>(), groupOf: (namespace: string) => [namespace], busy: [] });
-  const leaseOf = (pod: string) => new SharedLease({ ...place, pod, unique: pod, durationSeconds: 4, demand, timers });
-  const ours = leaseOf('ours');
-  const other = leaseOf('other');
-  await other.tryAcquire();
-  await ours.tryAcquire();
-  expect(ours.hasOlderHolder).toBe(false);
-  await patchLease(place, { metadata: { annotations: { 'renewed.arpeggio.dev/other': '7' } } });
-  await ours.refresh();
-  expect(ours.hasOlderHolder).toBe(true);
-  await other.release();
-  await ours.refresh();
-  expect(ours.hasOlderHolder).toBe(false);
+  const lease = new SharedLease({ ...place, pod: 'ours', unique: 'ours', durationSeconds: 4, demand, timers });
+  await lease.tryAcquire();
+  await lease.renew();
+  expect((await readLease(place))?.metadata.annotations?.['renewed.arpeggio.dev/ours']).toMatch(/^\d+ sealing$/);
 });

@@ -10,11 +10,9 @@ import { takeCanvases, type IntakeContext } from '#operator/canvas-intake/take-c
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { canvasParseContext, group, runMessage, sig, workflowOf } from '../../../support/runs/sent-canvas.ts';
 import { emptyCanvasRunRegistry } from '../../../support/fixtures/empty-canvas-runs.ts';
-import { allNamespaces } from '#operator/partitions/partition.ts';
 import { SealKeys } from '#io/sealing/seal-keys.ts';
 
 const sealing = {
-  partition: allNamespaces,
   sealKeys: new SealKeys(() => Promise.resolve([Buffer.from('key')]), Date.now),
 };
 
