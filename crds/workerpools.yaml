@@ -3692,7 +3692,7 @@ spec:
                       message: is not a valid size; write 500Mi or 2Gi. Celery's own option is in KiB, so 12000 in Celery is 12000Ki here
                   nullable: true
                 keepLogs:
-                  description: Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each unsuccessful attempt in the Redis that holds task results. All also stores those of successful attempts. None stores no logs.
+                  description: Which task logs are stored to outlive the pod. Failures stores the last 16 KiB of each unsuccessful attempt in the Redis that holds task results. All also stores those of successful attempts. None stores no logs. The default is Failures, plus each of a Workflow's steps that ran for over 10 seconds.
                   type: string
                   enum:
                     - Failures

@@ -49,7 +49,7 @@ export interface Config {
   /** Undefined when `ARPEGGIO_TRACK_STARTED` is not set. */
   readonly trackStarted: boolean | undefined;
   readonly logLevel: string;
-  readonly keepLogs: KeepLogsMode;
+  readonly keepLogs: KeepLogsMode | undefined;
   /** Undefined if ejection is off. */
   readonly ejection?:
     | { readonly fatalErrors: readonly FatalError[]; readonly pausesForVerdict?: boolean | undefined }
@@ -110,9 +110,9 @@ function ejectionOf(env: Environment): Config['ejection'] {
   }
 }
 
-function keepLogsModeOf(text = 'Failures'): KeepLogsMode {
+function keepLogsModeOf(text: string | undefined): KeepLogsMode | undefined {
   const mode = keepLogsModes.find((each) => each === text);
-  if (mode !== undefined) return mode;
+  if (mode === text) return mode;
   throw new ConfigError(`ARPEGGIO_KEEP_LOGS is ${text}; give one of ${keepLogsModes.join(', ')}`);
 }
 

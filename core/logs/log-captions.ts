@@ -25,7 +25,8 @@ export function storedLogHeading({ pod, state, startTime, truncated }: TaskLogFi
 
 /** Why the data API may have no log of a task. */
 export const logRetentionHint =
-  'Pools keep the logs of attempts that did not succeed, for up to 7 days; keepLogs of a WorkerPool changes that';
+  'Pools keep the logs of attempts that did not succeed and of steps that ran for over 10 seconds, for up to 7 days; ' +
+  'keepLogs of a WorkerPool changes that';
 
 /**
  * The text for an attempt without a log, shown below the logs of `otherLogs` other attempts. It has no initial capital

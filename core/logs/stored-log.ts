@@ -38,6 +38,8 @@ export const logLimits = {
   /** Total size of a namespace's logs in one Redis, including the index. */
   namespaceBytes: 16 * 1024 * 1024,
   ageMs: 7 * 86_400_000,
+  /** In a pool without `keepLogs`, a Workflow's successful step keeps its log if it ran for longer. */
+  longStepMs: 10_000,
   /** Interval at which the log of a running attempt is saved, if it has grown. */
   saveRunningMs: 2_000,
   sendMs: 250,

@@ -38,11 +38,18 @@ end
 
 dropOlderThan(LOG_AGE_MS)
 
--- Evict the oldest log of the largest group, so that a flood from one task does not push out the only failure of
--- another.
+-- The largest group loses a log, so that a flood from one task does not push out the only failure of another. No
+-- failure loses its log while a success has one.
+local function groupToShrink()
+  local hasSuccess = redis.call('ZRANGEBYLEX', index, '[gSucceeded ', '(gSucceeded!', 'LIMIT', 0, 1)[1]
+  for _, group in ipairs(redis.call('ZREVRANGE', sizes, 0, hasSuccess and -1 or 0)) do
+    if not hasSuccess or string.find(group, '^Succeeded ') then return group end
+  end
+end
+
 for _ = 1, 2000 do
   if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= maxBytes then break end
-  local group = redis.call('ZREVRANGE', sizes, 0, 0)[1]
+  local group = groupToShrink()
   if not group then break end
   local oldest = redis.call('ZRANGEBYLEX', index, '[g' .. group .. '\n', '(g' .. group .. '\v', 'LIMIT', 0, 1)[1]
   if oldest then drop(string.sub(oldest, 2)) else redis.call('ZREM', sizes, group) end

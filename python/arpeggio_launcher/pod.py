@@ -36,7 +36,7 @@ class Pod:
         # `GpuSettings` of `core/gpus/gpu-report.ts`. Empty if the worker leaves GPUs alone.
         self.gpus: dict[str, Any] = json.loads(env.get('ARPEGGIO_GPUS') or '{}')
         self.fails_on_startup_error = bool(self.options.get('failOnStartupError'))
-        self.keep_logs = env.get('ARPEGGIO_KEEP_LOGS') or 'Failures'
+        self.keep_logs = env.get('ARPEGGIO_KEEP_LOGS')
         self.connection_folder = env.get('ARPEGGIO_CONNECTION_DIR') or '/etc/arpeggio/connection'
         # A volume of the pod, which outlives the container.
         self.state_folder = env.get('ARPEGGIO_STATE_DIR') or '/tmp'

@@ -329,6 +329,7 @@ GPU_SAMPLE_LIMITS = {
 # The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.
 LOG_KEYS = ["arp:logs:{namespace}:texts","arp:logs:{namespace}:index","arp:logs:{namespace}:sizes","arp:logs:{namespace}:ages"]
 MAX_LOG_BYTES = 16384
+LONG_STEP_MS = 10000
 SAVE_RUNNING_LOGS_MS = 2000
 SEND_LOGS_MS = 250
 MAX_WAITING_LOGS = 500
@@ -3184,9 +3185,15 @@ count(entry, group, #text, 1)
 end
 end
 dropOlderThan(604800000)
+local function groupToShrink()
+local hasSuccess = redis.call('ZRANGEBYLEX', index, '[gSucceeded ', '(gSucceeded!', 'LIMIT', 0, 1)[1]
+for _, group in ipairs(redis.call('ZREVRANGE', sizes, 0, hasSuccess and -1 or 0)) do
+if not hasSuccess or string.find(group, '^Succeeded ') then return group end
+end
+end
 for _ = 1, 2000 do
 if (tonumber(redis.call('HGET', texts, 'bytes')) or 0) <= maxBytes then break end
-local group = redis.call('ZREVRANGE', sizes, 0, 0)[1]
+local group = groupToShrink()
 if not group then break end
 local oldest = redis.call('ZRANGEBYLEX', index, '[g' .. group .. '\n', '(g' .. group .. '\v', 'LIMIT', 0, 1)[1]
 if oldest then drop(string.sub(oldest, 2)) else redis.call('ZREM', sizes, group) end

@@ -252,6 +252,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   'The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.': {
     LOG_KEYS: logKeys,
     MAX_LOG_BYTES: logLimits.attemptBytes,
+    LONG_STEP_MS: logLimits.longStepMs,
     SAVE_RUNNING_LOGS_MS: logLimits.saveRunningMs,
     SEND_LOGS_MS: logLimits.sendMs,
     MAX_WAITING_LOGS: logLimits.waiting,

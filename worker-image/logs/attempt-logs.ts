@@ -1,10 +1,13 @@
-// Captures the tail of what each task attempt logs and prints, and stores it in Redis: when the attempt fails (or
-// always, if the pool says so), and periodically while it runs. After a crash it recovers the output from the journal
-// file (`journal.ts`).
+// Captures the tail of what each task attempt logs and prints, and stores it in Redis: when the attempt fails or was
+// a long step (or always, if the pool says so), and periodically while it runs. After a crash it recovers the output
+// from the journal file (`journal.ts`).
+import { replacesHeader } from '#core/attempts/attempt-event.ts';
 import { ChurnMap } from '#core/base/churn-map.ts';
+import { decodeTaskId } from '#core/base/task-id.ts';
 import { truncateStart } from '#core/base/truncate.ts';
+import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import type { Outcome } from '#core/execution/outcome.ts';
-import { logLimits, type StoredLog, type LogState } from '#core/logs/stored-log.ts';
+import { logLimits, type KeepLogsMode, type StoredLog, type LogState } from '#core/logs/stored-log.ts';
 import { logTaskFailure } from '../runtime/reporting/log-failure.ts';
 import { pause, type WorkerClock } from '../runtime/worker-clock.ts';
 import type { LoggedCall, CallLogCapture } from '../runtime/worker-ports.ts';
@@ -18,7 +21,7 @@ const maxBytes = logLimits.attemptBytes;
 export interface AttemptLogsOptions extends WorkerClock, Pick<LogSenderPorts, 'write' | 'log'> {
   readonly pod: string;
   readonly pool: string;
-  readonly keepsSuccesses: boolean;
+  readonly keepLogs: KeepLogsMode | undefined;
 }
 
 interface CapturedOutput {
@@ -74,7 +77,7 @@ export class AttemptLogs implements CallLogCapture {
     if (state === 'Succeeded' && this.#options.nowMs() - run.startedMs < QUICK_TASK_MS)
       this.#quickTasks.add(attempt.task);
     else this.#quickTasks.delete(attempt.task);
-    if (state !== 'Succeeded' || this.#options.keepsSuccesses) {
+    if (state !== 'Succeeded' || this.#keepsSuccess(run)) {
       this.#send(attempt, state, output.tail.read());
       return;
     }
@@ -98,6 +101,12 @@ export class AttemptLogs implements CallLogCapture {
   async flush(): Promise<void> {
     this.#saveRunning(Infinity);
     await Promise.race([this.#sender.flush(), pause(this.#options, FLUSH_TIMEOUT_MS)]);
+  }
+
+  #keepsSuccess({ message, startedMs }: LoggedCall): boolean {
+    const { keepLogs, nowMs } = this.#options;
+    if (keepLogs !== undefined || nowMs() - startedMs <= logLimits.longStepMs) return keepLogs === 'All';
+    return decodeTaskId(stepIdOf(message))?.kind === 'Message' || message.headers.has(replacesHeader);
   }
 
   /** Appends the worker's own log line about the failure, as it appears in the pod's log. */

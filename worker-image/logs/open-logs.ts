@@ -23,7 +23,7 @@ export interface OpenLogs {
 export function openLogs(config: Config, log: WorkerLog, write: LogSenderPorts['write']): OpenLogs | undefined {
   const { keepLogs, podName: pod, pool, podUid, connection } = config;
   if (keepLogs === 'None') return undefined;
-  const logs = new AttemptLogs({ ...systemClock, write, log, pod, pool, keepsSuccesses: keepLogs === 'All' });
+  const logs = new AttemptLogs({ ...systemClock, write, log, pod, pool, keepLogs });
   // The folder may be a volume that several pods share.
   const path = join(tmpdir(), `arpeggio-logs-${hash('sha1', `${podUid} ${formatRedisServer(connection.results)}`)}`);
   logs.storeRecovered(readJournal(path));

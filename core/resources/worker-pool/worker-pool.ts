@@ -42,9 +42,9 @@ const keepLogsSchema = z
   .enum(keepLogsModes)
   .exactOptional()
   .describe(
-    'Which task logs are stored to outlive the pod. Failures, the default, stores the last 16 KiB of each ' +
+    'Which task logs are stored to outlive the pod. Failures stores the last 16 KiB of each ' +
       'unsuccessful attempt in the Redis that holds task results. All also stores those of successful attempts. ' +
-      'None stores no logs.',
+      "None stores no logs. The default is Failures, plus each of a Workflow's steps that ran for over 10 seconds.",
   );
 
 const autoscalingSchema = z

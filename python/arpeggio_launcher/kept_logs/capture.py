@@ -19,10 +19,19 @@ from celery.utils.threads import get_ident
 from ..coroutines.owner import current_tracer, has_outlived_task
 from ..pod import Pod
 from ..replacing import Wrapper
+from ..shared_with_operator import LONG_STEP_MS, REPLACES_HEADER
+from ..step_ids import is_step_id, step_id_of
 from .slots import Slot, Slots, label_of
 
 # A prefork child needs several slots: it starts new tasks before the main process has read the previous logs.
 SLOTS_OF_PROCESS = 4
+
+
+def keeps_success(pod: Pod, task_id: str, fields: Any, began_ns: int) -> bool:
+    """Whether the log of an attempt that has succeeded is stored."""
+    if pod.keep_logs or time_ns() - began_ns <= LONG_STEP_MS * 1_000_000:
+        return pod.keep_logs == 'All'
+    return bool(step_id_of(task_id, fields)) or is_step_id(fields and fields.get(REPLACES_HEADER))
 
 
 class _Attempt:
@@ -61,7 +70,7 @@ class Capture:
         finally:
             del self._attempts[context_id]
         # Any other slot is freed by the main process, when it has read it.
-        if attempt.slot and self._pod.keep_logs != 'All' and outcome[1] is None:
+        if attempt.slot and outcome[1] is None and not keeps_success(self._pod, task_id, fields, attempt.began_ns):
             attempt.slot.free()
         return outcome
 

@@ -13,10 +13,11 @@ from typing import TYPE_CHECKING, Any
 from billiard.exceptions import WorkerLostError
 
 from .. import shared_with_operator as shared
+from ..cluster_clock import cluster_clock
 from ..connections.servers import Servers
 from ..consuming.running_tasks import requests_in_work
 from ..pod import Pod
-from .capture import SLOTS_OF_PROCESS, Capture
+from .capture import SLOTS_OF_PROCESS, Capture, keeps_success
 from .sender import LogSender
 from .slots import Slot, Slots, label_of, make_slots, open_slots, remove_slots
 
@@ -70,8 +71,7 @@ class LogManager:
             self.capture.listen(slots)
 
     def on_end(self, request: Request, ending: Ending) -> None:
-        keeps_all = self._pod.keep_logs == 'All'
-        if not self._slots or (ending.state in ('Returned', 'Unstored') and not keeps_all):
+        if not self._slots or (ending.state in ('Returned', 'Unstored') and not self._may_keep_success(request)):
             return
         start = _label_start(request)
         own = [slot for slot in self._slots.held() if slot.raw_label().startswith(start)]
@@ -81,7 +81,7 @@ class LogManager:
         state = 'Lost' if isinstance(ending.error, WorkerLostError) else STATES.get(ending.state, 'Succeeded')
         stored_log = self._log_in(slot, state)
         slot.free()
-        if state != 'Succeeded' or keeps_all:
+        if state != 'Succeeded' or keeps_success(self._pod, request.id, request.request_dict, slot.began_ns):
             self._sender.add(stored_log)
 
     def send_for_ever(self) -> None:
@@ -98,6 +98,13 @@ class LogManager:
             self._save_running(time.time_ns())
             self._sender.send()
             remove_slots(self._path)
+
+    def _may_keep_success(self, request: Request) -> bool:
+        """Spares short tasks the search of the slots. The main process may learn late that a task has begun."""
+        attempt = request.arpeggio_attempt
+        if self._pod.keep_logs or not (attempt.step or attempt.replaced_step):
+            return self._pod.keep_logs == 'All'
+        return bool(cluster_clock.now_ms() - attempt.event['beganAtMs'] > shared.LONG_STEP_MS / 10)
 
     def _held(self) -> list[Slot]:
         return list(self._slots.held()) if self._slots else []

@@ -51,6 +51,17 @@ test("a flood of logs from one task stays within the size limit for stored logs,
   expect(await idsIn(new TaskLogStore(redis.client(), '', 'other'), undefined, 9)).toEqual([]);
 });
 
+test('the logs of successes never displace that of a failure, and the task with the most of them loses its oldest', async () => {
+  const logs = new TaskLogStore(redis.client(), '', 'successes');
+  const text = 'x'.repeat(logLimits.attemptBytes);
+  await flood(logs, 900);
+  await logs.write([logOf('rare', { task: 'evaluate', state: 'Succeeded', text })]);
+  for (let at = 0; at < 200; at += 1)
+    await logs.write([logOf(`train-${at}`, { task: 'train', state: 'Succeeded', text })]);
+  const asked = ['flood-0', 'rare', 'train-0', 'train-199'].flatMap(rangesOfStep);
+  expect(await idsIn(logs, asked, 9)).toEqual(['train-199', 'rare', 'flood-0']);
+});
+
 test('stored task logs use at most a twentieth of a small Redis, and no logs are stored in a Redis that is nearly full', async () => {
   const client = redis.client();
   onTestFinished(async () => {

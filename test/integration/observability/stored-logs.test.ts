@@ -2,9 +2,11 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { TaskLogParser } from '#cli/kubectl/logs/task-log-parser.ts';
 import type { JsonText } from '#core/base/json-text.ts';
+import { encodeTaskId } from '#core/base/task-id.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { ShownLines } from '#core/logs/shown-lines.ts';
 import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
@@ -75,8 +77,11 @@ async function start(
 }
 
 /** The task gets its id as the name that it writes. */
-async function send({ name: queue, task = 'talk', isOnRabbit = false }: Kind, end: string): Promise<string> {
-  const id = randomUUID();
+async function send(
+  { name: queue, task = 'talk', isOnRabbit = false }: Kind,
+  end: string,
+  id: string = randomUUID(),
+): Promise<string> {
   const texts = { argsText: JSON.stringify([id, end]) as JsonText, kwargsText: '{}' as JsonText };
   const text = encodeTaskMessage({ id, task, queue, deliveryTag: id, ...texts });
   if (!isOnRabbit) await redis.brokerKeys().lpush(queue, text);
@@ -160,6 +165,31 @@ describe.concurrent('a worker', () => {
 
       await floodAndStop(kind, worker);
       expect(await logsOf(kind, good)).toEqual([]);
+    },
+  );
+
+  const keepsFailures = { ARPEGGIO_KEEP_LOGS: 'Failures' };
+  test.each<Kind>([
+    { name: 'long-typescript' },
+    { name: 'long-celery', celery: {} },
+    { name: 'failures-typescript', env: keepsFailures },
+    { name: 'failures-celery', env: keepsFailures, celery: { pool: 'threads' } },
+  ])(
+    "stores the log of a success only for a Workflow's step that ran for over ten seconds, unless keepLogs is set: $name",
+    async (kind) => {
+      const worker = await start(kind);
+      const run = { run48: randomUUID().slice(-12), round: 0, member: 0, attempt: 0, kind: 'Message' } as const;
+      const short = await send(kind, 'return', encodeTaskId({ ...run, step: 1 }));
+      const long = await send(kind, 'wait', encodeTaskId({ ...run, step: 2 }));
+      const plain = await send(kind, 'wait');
+      for (const id of [long, plain]) await untilKept(kind, id, 'Unfinished');
+      await sleep(logLimits.longStepMs);
+      for (const id of [long, plain]) await open(id);
+      for (const id of [long, plain]) await untilResult(id, 'SUCCESS');
+      await worker.stop();
+      const text = expect.stringContaining(`went on ${long}`) as string;
+      expect(await logsOf(kind, long)).toMatchObject(kind.env ? [] : [{ state: 'Succeeded', text }]);
+      expect([await logsOf(kind, short), await logsOf(kind, plain)]).toEqual([[], []]);
     },
   );
 
