@@ -325,6 +325,8 @@ GPU_SAMPLE_LIMITS = {
     "waiting": 256,
     "attempts": 32,
 }
+GPU_OUT_OF_MEMORY = "(CUDA|HIP|XPU|MPS backend|CUDA error:|CUDA failure 2:|cudaErrorMemoryAllocation:) out of memory|CUDA_ERROR_OUT_OF_MEMORY|CU(BLAS|DNN)_STATUS_ALLOC_FAILED|Out of memory (allocating|while trying to allocate) [0-9]|OOM when allocating tensor|Failed to allocate memory for requested buffer|is smaller than requested bytes of"
+MAY_SPLIT_HEADER = "arpeggio_may_split"
 
 # The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.
 LOG_KEYS = ["arp:logs:{namespace}:texts","arp:logs:{namespace}:index","arp:logs:{namespace}:sizes","arp:logs:{namespace}:ages"]

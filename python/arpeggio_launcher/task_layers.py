@@ -11,7 +11,8 @@ In the pool's process, thread or greenlet:
 
 5. The layers of `around_tracer` run, and then Celery's tracer. It sends `task_prerun`, and calls `before_start`.
 6. The layers of `around_call` run, then the app's own `__call__` if it has one, then the layers of `around_run`.
-7. The task's function runs, with its `autoretry_for`. An `async def` function is awaited here (`coroutines/tasks.py`).
+7. Inside its `autoretry_for` and the layers of `around_function`, the task's function runs. An `async def` function is
+   awaited here (`coroutines/tasks.py`).
 8. The layers return in reverse. The tracer sends the next steps, stores the result, and calls the other hooks.
 
 In the main process again:
@@ -38,6 +39,8 @@ from .coroutines.receivers import has_async_receivers
 from .coroutines.tasks import await_coroutines_of, patch_for_coroutines
 from .errbacks import call_as_errback, quiet_carriers
 from .large_values.arguments import LargeArguments
+from .memory.failed_tasks import free_after_failure
+from .memory.halves import split_if_out_of_memory
 from .replacing import Wrapper, nest, replace_all, wrapping
 from .request_placeholders.around_tasks import call_as_step, call_hook_after_end, call_with_placeholders
 from .settings.pool_type import type_of
@@ -72,6 +75,8 @@ class TaskLayers:
             parts.logs.capture.keep_log if parts and parts.pod.keep_logs != 'None' else None,
             # Ends a duplicate of a `unique` call. Outside the tracer, which must not run for it.
             parts.merged_calls.end_if_merged if parts else None,
+            # Frees the variables of a failed task. Outside the tracer, so that hooks and errbacks see them first.
+            free_after_failure,
         ]
 
     def around_call(self) -> list[Wrapper | None]:
@@ -99,6 +104,10 @@ class TaskLayers:
             # Replaces references with large values. Innermost, so that only the task's function holds them.
             self._arguments.call_with_values,
         ]
+
+    def around_function(self) -> list[Wrapper | None]:
+        """These see an exception before `autoretry_for` sends a retry for it."""
+        return [split_if_out_of_memory]
 
     def around_before_start(self) -> list[Wrapper | None]:
         """The hook may change the successors, so it has the layers that watch them, in the order of `around_call`."""
@@ -130,7 +139,10 @@ class TaskLayers:
         self._await_coroutines(task, app)  # Innermost, so that every layer sees a value or an exception.
         if self._parts:
             self._parts.buffers.adopt_if_batched(task, self._parts)
-        task.run = _surround(task, task.run, self.around_run(task))
+        inner = self.around_function()
+        if '_orig_run' in vars(task):  # Celery has wrapped the function for `autoretry_for`.
+            task._orig_run, inner = _surround(task, task._orig_run, inner), []
+        task.run = _surround(task, task.run, [*self.around_run(task), *inner])
 
     def apply_to(self, task: Task, app: Celery) -> None:
         if vars(task).get('arpeggio_has_layers'):

@@ -28,7 +28,7 @@ from arpeggio_launcher.endings.ending import brief
 from arpeggio_launcher.endings.request_hook import RequestHook
 from arpeggio_launcher.large_values.arguments import LargeArguments
 from arpeggio_launcher.liveness.work_done import WorkDone
-from arpeggio_launcher.replacing import replace_all
+from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.step_ids import is_carrier_id, is_of_workflow, replaced_step_of
 from arpeggio_launcher.task_layers import TaskLayers
 
@@ -125,7 +125,10 @@ class Runner:
             task.acks_late = True
             if name in self._with_own_store:
                 use_store_of_app(task)
-        TaskLayers(LargeArguments(values, read_results), None).apply_to_all(app)
+        layers = TaskLayers(LargeArguments(values, read_results), None)
+        layers.apply_to_all(app)
+        # Each task process builds its tracers again.
+        self._undo.callback(replace_all([wrap('celery.app.trace:build_tracer', layers.build_tracer)]))
         for name, task in self._tasks.items():
             task.__trace__ = trace.build_tracer(name, task, app.loader, HOSTNAME, app=app)
 

@@ -47,6 +47,7 @@ import { resultsPing } from '#core/execution/results-ping.ts';
 import { routeAttribute } from '#core/from-celery/app/declared-options.ts';
 import { gkeDriverFolder, gpuRefusalReason, gpuTimes } from '#core/gpus/gpu-report.ts';
 import { gpuSampleLimits } from '#core/gpus/gpu-use.ts';
+import { gpuOutOfMemory, maySplitHeader } from '#core/gpus/out-of-memory.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
 import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/worker-driven-runs/one-trip-step.ts';
 import { canvasHeader } from '#core/worker-driven-runs/step-claim.ts';
@@ -248,6 +249,8 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     GPU_REFUSAL_REASON: gpuRefusalReason,
     GPU_TIMES: gpuTimes,
     GPU_SAMPLE_LIMITS: gpuSampleLimits,
+    GPU_OUT_OF_MEMORY: gpuOutOfMemory.source,
+    MAY_SPLIT_HEADER: maySplitHeader,
   },
   'The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.': {
     LOG_KEYS: logKeys,

@@ -5,6 +5,7 @@ import { headerFields, mergeClientHeaders, type HeaderFields } from '#core/celer
 import { joinHeader, type Join } from '#core/celery/values/join-header.ts';
 import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/values/large-value.ts';
 import { keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
+import { maySplitHeader } from '#core/gpus/out-of-memory.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import { escalatesAfterDeath } from '../decide/retry-policy.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -25,17 +26,24 @@ interface Attempt {
  */
 export function headersOf(
   { uid, plan }: { readonly uid: string; readonly plan: Plan },
-  { step: { index, retry, cache, binary }, member }: { readonly step: TaskStep; readonly member: number },
+  { step, member }: { readonly step: TaskStep; readonly member: number },
   { slot: { attempt, lost }, valuesAbove, join, trace, more }: Attempt,
 ): HeaderFields {
+  const { index, retry, cache, binary } = step;
   const headers = new Map([...more, [keyHeader, stringifyJson(`${uid}/${index}/${member}`)]]);
   if (retry?.onLost === 'Fail') headers.set(onLostHeader, stringifyJson('Fail'));
   if (escalatesAfterDeath(retry, { attempt, retries: attempt - lost })) headers.set(maxDeathsHeader, stringifyJson(1));
+  if (maySplit(step)) headers.set(maySplitHeader, stringifyJson(step.task));
   setValueStoreHeaders(headers, { valuesAbove, join, binary }, cache && cacheFolderOf(uid, index, member));
   if (cache !== undefined) headers.set(nameWorkerHeader, stringifyJson(true));
   if (trace !== undefined) addTrace(headers, trace);
   if ((plan.sent ?? plan.caller) === undefined) return { headers };
   return headerFields(clientHeadersOf(plan, { step: index, member }), headers);
+}
+
+/** `onLost: Fail` forbids a second run, and `escalateTo` asks for a larger GPU instead of a smaller batch. */
+function maySplit({ batch, immutable, retry }: TaskStep): boolean {
+  return batch !== undefined && !immutable && retry?.onLost !== 'Fail' && retry?.escalateTo === undefined;
 }
 
 /** Sets the headers that say which results go to the value store, and into which folder if not that of the run. */

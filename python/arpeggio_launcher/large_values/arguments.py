@@ -26,6 +26,7 @@ OWN_HEADERS = (
     shared.REPLACES_HEADER,
     shared.STEP_ID_HEADER,
     shared.MAY_RETRY_HEADER,
+    shared.MAY_SPLIT_HEADER,
     shared.ERRBACK_HEADER,
 )
 

@@ -26,15 +26,15 @@ async function stacksIn(pool: Pool, broker: Broker, tasks: readonly string[], en
 }
 
 const outer = 'step_endings around_tasks primary_calls';
-const inner = 'errbacks arguments';
+const inner = 'errbacks arguments halves';
 
 function expectedIn(pool: Pool, broker: Broker): Record<string, string> {
   const inThread = (stack: string): string => (pool === 'asyncio' ? `blocking_calls ${stack}` : stack);
-  const plain = `capture merged_calls tracer ${outer} ${inner}`;
+  const plain = `capture merged_calls failed_tasks tracer ${outer} ${inner}`;
   const layers = {
     before_start: 'step_endings around_tasks',
     plain,
-    with_call: `capture merged_calls tracer ${outer} __call__ ${inner}`,
+    with_call: `capture merged_calls failed_tasks tracer ${outer} __call__ ${inner}`,
     ...(pool !== 'gevent' && pool !== 'eventlet' && { coroutine: `${plain} tasks` }),
   };
   return {
@@ -67,8 +67,11 @@ test.for<readonly [Pool, Broker]>([
 );
 
 test.for<readonly [Pool, string, string]>([
-  ['prefork', 'fork', 'Sentry capture merged_calls'],
-  ...inFullRun(['threads', 'fork', 'capture merged_calls Sentry'], ['prefork', 'spawn', 'Sentry capture merged_calls']),
+  ['prefork', 'fork', 'Sentry capture merged_calls failed_tasks'],
+  ...inFullRun(
+    ['threads', 'fork', 'capture merged_calls failed_tasks Sentry'],
+    ['prefork', 'spawn', 'Sentry capture merged_calls failed_tasks'],
+  ),
 ])(
   "Sentry's Celery integration wraps Arpeggio's task wrappers, so that it sees their errors (%s pool, start method %s)",
   async ([pool, START_METHOD, aroundTracer]) => {
@@ -83,9 +86,9 @@ describe('in the local runner `arpeggio run`', () => {
   const { workflows } = localCeleryFixture(redis, '5.7.0', app);
 
   test.for([
-    ['plain', 'tracer around_tasks errbacks arguments'],
-    ['with_call', 'tracer around_tasks __call__ errbacks arguments'],
-    ['coroutine', 'tracer around_tasks errbacks arguments tasks'],
+    ['plain', 'failed_tasks tracer around_tasks errbacks arguments halves'],
+    ['with_call', 'failed_tasks tracer around_tasks __call__ errbacks arguments halves'],
+    ['coroutine', 'failed_tasks tracer around_tasks errbacks arguments halves tasks'],
     ['before_start', 'around_tasks'],
     ['storing', 'late_writes ignored_results late_writes results'],
     ['replacing', 'late_writes around_tasks replacement streamed_lists'],

@@ -2,6 +2,7 @@
 // outcome: success, failure, retry, ignore or reject.
 import { stringifyJson } from '#core/base/json-text.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
+import { maySplitHeader } from '#core/gpus/out-of-memory.ts';
 import { withJournal } from '../../logs/call-output.ts';
 import { backoffSeconds, defaultMaxRetries, defaultRetryDelaySeconds, shouldAutoRetry } from '../auto-retry.ts';
 import type { CallHost, CallOutcome, PrintStream, TaskRequest } from './call.ts';
@@ -15,6 +16,7 @@ import { toRaisedError } from '../errors/to-celery-exception.ts';
 import type { RegisteredTask } from '../registry.ts';
 import { Reject } from '../reject.ts';
 import { RetryRequest } from '../retry.ts';
+import { isOutOfGpuMemory, runInHalves } from './run-in-halves.ts';
 import type { TaskOptions } from '../task-options.ts';
 import { decodeValue } from '../values/typed-value.ts';
 
@@ -45,8 +47,15 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
         : (text: string, stream?: PrintStream) => loggingHost().print?.(text, stream);
     const args = argumentsOf(task, call, context);
     // The name of this function marks where the worker's own frames begin in a stack (`user-frames.ts`).
-    const calledByWorker = (): unknown => Reflect.apply(task.call, task.holder, args);
-    const returned = runWithOrigin({ context, takeError, takePrint }, calledByWorker);
+    const calledByWorker = (given: readonly unknown[]): unknown => Reflect.apply(task.call, task.holder, given);
+    const at = task.options.bind === true ? 1 : 0;
+    const batch = call.request.headers[maySplitHeader] === call.request.task ? args[at] : undefined;
+    const splits = (error: unknown, size: number): boolean => !hasEnded && splitsBatch(error, size, loggingHost());
+    const returned = runWithOrigin({ context, takeError, takePrint }, () =>
+      Array.isArray(batch)
+        ? runInHalves((items) => calledByWorker(args.with(at, items)), batch, splits)
+        : calledByWorker(args),
+    );
     Promise.resolve(returned).then(ended.resolve, ended.reject);
     return successOutcomeOf(await ended.promise, call);
   } catch (error) {
@@ -54,6 +63,12 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
   } finally {
     hasEnded = true;
   }
+}
+
+function splitsBatch(error: unknown, items: number, host: CallHost): boolean {
+  if (error instanceof RetryRequest || !isOutOfGpuMemory(error) || host.signal().aborted) return false;
+  host.log('warn', 'the batch ran out of GPU memory, and runs again in halves', { items });
+  return true;
 }
 
 function successOutcomeOf(value: unknown, { tensors }: PreparedCall): CallOutcome {

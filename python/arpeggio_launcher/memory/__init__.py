@@ -1,0 +1,1 @@
+"""Frees what a failed task has allocated, and splits a batch that does not fit into its GPU."""
