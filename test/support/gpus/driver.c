@@ -50,13 +50,29 @@ static pid_t initializedIn;
 static int contextReferences, stickyError;
 #define NEED_INIT if (initializedIn != getpid()) return 3
 
+// CUDA reads CUDA_VISIBLE_DEVICES up to the first entry that names no GPU. It shows only one MIG device. NVML ignores both.
+static unsigned countForCuda(State state) {
+  const char *entry = getenv("CUDA_VISIBLE_DEVICES");
+  unsigned count = entry ? 0 : state.count;
+  while (entry && count < state.count) {
+    size_t length = strcspn(entry, ",");
+    int exists = length && strspn(entry, "0123456789") == length && (unsigned)atoi(entry) < state.count;
+    for (unsigned at = 0; at < state.count; at++)
+      exists |= length > strlen("GPU-") && !strncmp(entry, state.gpus[at].uuid, length);
+    if (!exists && !(state.gpus[0].migDevices && !strncmp(entry, "MIG-", strlen("MIG-")))) break;
+    count++;
+    entry = entry[length] ? entry + length + 1 : NULL;
+  }
+  return count && state.gpus[0].migDevices ? 1 : count;
+}
+
 int cuInit(unsigned flags) {
   if (initializedIn && initializedIn != getpid()) return 3;
   State state = readState();
   if (state.cuda) return act(state.cuda);
   for (unsigned at = 0; at < state.count; at++)
     if (state.gpus[at].code && !hasFirmwareFault(state.gpus[at])) return 999;
-  if (!state.count) return 100;
+  if (!countForCuda(state)) return 100;
   initializedIn = getpid();
   return 0;
 }
@@ -83,11 +99,9 @@ int cuStreamQuery(void *stream) { NEED_INIT; return stickyError; }
 // Not of CUDA: the stand-in for PyTorch calls it in place of a kernel that faults.
 void standInFault(int code) { stickyError = code; }
 
-// CUDA shows only one MIG device.
 int cuDeviceGetCount(int *count) {
   NEED_INIT;
-  State state = readState();
-  *count = state.gpus[0].migDevices ? 1 : state.count;
+  *count = countForCuda(readState());
   return 0;
 }
 
