@@ -132,3 +132,18 @@ def test_the_description_of_a_celery_app_keeps_the_order_of_its_queues_if_queue_
     reported = describe(app)
     assert [queue['name'] for queue in reported['queues']] == ['high', 'default', 'apply']
     assert (reported['wireFormat']['separator'], reported['wireFormat']['steps']) == (':', [0, 3, 6, 9])
+
+
+def test_the_description_of_a_celery_app_lists_the_rate_limits_that_a_worker_would_enforce():
+    def limits_with(**settings):
+        app = Celery(set_as_current=False)
+        app.conf.update(settings)
+        for name, options in {'own': {'rate_limit': '12/m'}, 'zero': {'rate_limit': '0/s'}, 'plain': {}}.items():
+            app.task(name=name, shared=False, **options)(lambda: None)
+        app.finalize()
+        return {name: rate for name, rate in describe(app)['rateLimits'].items() if name in ('own', 'zero', 'plain')}
+
+    assert limits_with() == {'own': '12/m'}
+    assert limits_with(task_default_rate_limit=5) == {'own': '12/m', 'plain': '5'}
+    assert limits_with(task_annotations={'plain': {'rate_limit': '1/h'}}) == {'own': '12/m', 'plain': '1/h'}
+    assert limits_with(worker_disable_rate_limits=True) == {}

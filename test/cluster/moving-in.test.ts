@@ -273,9 +273,9 @@ test('a worker that runs as PID 1 stops on a SIGTERM that arrived before Python 
 
 test.each([
   {
-    what: 'a .venv under the policies',
+    what: 'a .venv under the policies, and a model in /tmp',
     words: ['-n', 'shop', '--pod-label=team=shop'],
-    says: /command: \[\/app\/.venv\/bin\/python\][^]*readOnlyRootFilesystem: true/,
+    says: /\/tmp\/model.pt[^]*command: \[\/app\/.venv\/bin\/python\][^]*readOnlyRootFilesystem: true/,
   },
   {
     what: 'uv under a quota',

@@ -74,6 +74,8 @@ export const appDescriptionSchema = z.object({
   wrappedCoroutineTasks: z.array(z.string()),
   /** The `flush_every` of each task of celery-batches. */
   batchSizes: z.record(z.string(), z.number()),
+  /** The `rate_limit` of each task that has one. */
+  rateLimits: z.record(z.string(), z.string()),
   hasGreenlet: z.boolean(),
   /** Whether PyTorch is installed. Many apps import it only in their tasks. */
   hasTorch: z.boolean().exactOptional(),
@@ -85,6 +87,11 @@ export const appDescriptionSchema = z.object({
 });
 
 export type AppDescription = z.output<typeof appDescriptionSchema>;
+
+/** The tasks that are routed to these queues, which have their names in the broker. */
+export function tasksOfQueues(app: AppDescription, queues: readonly (string | undefined)[]): readonly string[] {
+  return Object.keys(app.tasks).filter((task) => queues.includes(app.tasks[task]?.queue ?? app.defaultQueue));
+}
 
 /** The lines of a connection Secret that describe the app's priority lists. Empty if it has kombu's defaults. */
 export function priorityKeysOf({ wireFormat }: AppDescription): readonly string[] {

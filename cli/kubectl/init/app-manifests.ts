@@ -11,7 +11,7 @@ import type { InitOptions } from './init-options.ts';
 import { imagePoolSections } from './image-pool.ts';
 import type { InspectedApp } from './pool-sections.ts';
 import { lockComments, uniqueSections } from './unique-sections.ts';
-import { batchingOf, withoutSizedBatches } from './batching.ts';
+import { withoutSizedBatches } from './batching.ts';
 
 /** Maximum number of queues that one pool may serve. */
 const maxQueuesPerPool = 64;
@@ -63,16 +63,14 @@ export function appManifests(found: InspectedApp, options: Options): string {
       formatObjectYaml(
         'WorkerPool',
         name,
-        imagePoolSections(
-          names,
-          at === 0 ? found : withoutSchedule(found),
-          options,
-          batchingOf(app, brokerNamesOf(names)),
-        ),
+        imagePoolSections(names, at === 0 ? found : withoutSchedule(found), options, brokerNamesOf(names)),
       ),
     ),
   ];
-  return formatYamlComment([...headComments(app, options), ...leftOut]) + objects.join('---\n');
+  return (
+    formatYamlComment([...headComments(app, options), ...(found.files?.comments ?? []), ...leftOut]) +
+    objects.join('---\n')
+  );
 }
 
 export function withoutSchedule(found: InspectedApp): InspectedApp {

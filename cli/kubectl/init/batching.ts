@@ -1,5 +1,5 @@
 // Sizes a generated WorkerPool for the tasks of celery-batches that it serves.
-import type { AppDescription } from './app-description.ts';
+import { tasksOfQueues, type AppDescription } from './app-description.ts';
 import type { SpecSection } from '../../manifest/commented-yaml.ts';
 
 /** The section with `prefetch`, and the value of `autoscaling.tasksPerSlot`. Empty for a pool without such tasks. */
@@ -9,7 +9,7 @@ const maxPrefetch = 1_000;
 
 /** `queues` are the pool's queues, by their names in the broker. */
 export function batchingOf(app: AppDescription, queues: readonly (string | undefined)[]): Batching {
-  const served = Object.keys(app.tasks).filter((task) => queues.includes(app.tasks[task]?.queue ?? app.defaultQueue));
+  const served = tasksOfQueues(app, queues);
   const batched = Object.entries(app.batchSizes).filter(([task]) => served.includes(task));
   if (batched.length === 0) return {};
   const sizes = batched.map(([, size]) => size);

@@ -3,9 +3,11 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { redacted } from '#core/celery/command-line/credentials.ts';
 import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
+import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import { Unusable } from '../../exit-code.ts';
 import { formatCommandError } from '../format-error.ts';
 import type { Invocation } from '../invocation.ts';
+import { planImageFiles, type FilesPlan } from './image-files.ts';
 import type { InitOptions, PodFields } from './init-options.ts';
 import type { StartMethod } from './inspection-pod.ts';
 import { fieldsForRefusal } from './policy-fields.ts';
@@ -40,6 +42,25 @@ export async function describeApp(call: Invocation, options: InitOptions): Promi
   throw new Unusable(explainFailures(options, failures, survey));
 }
 
+/** Lists the files in a further pod, because the pod that imports the app has the pool's HOME and /tmp. */
+export async function inspectImageFiles(
+  call: Invocation,
+  options: InitOptions,
+  found: InspectedApp,
+): Promise<FilesPlan> {
+  const { app, python, policyFields } = found;
+  const pod = { ...options.pod, ...policyFields };
+  const interpreter = app.virtualenvPython === null ? python : [app.virtualenvPython];
+  const program = [...interpreter, '-c', String(pythonSources()['pod_commands/image_files.py'])];
+  const way = { python: program, usesEntrypoint: false, keepsHome: true, showsTmp: true };
+  const { log } = await runAdmitted(call, { ...options, pod }, way).catch((error: unknown) => {
+    // A quota may still count the earlier pod.
+    if (error instanceof Unusable) return { log: [] };
+    throw error;
+  });
+  return planImageFiles(log, pod, app.needsHome);
+}
+
 /**
  * Docker's way comes first: the ENTRYPOINT gets the command. The pool's HOME comes before the image's, in which Poetry
  * and `pip --user` keep packages. Throws if no other way can help.
@@ -65,7 +86,7 @@ async function tryPython(
     );
     const attempt = await runAdmitted(call, options, way);
     if (attempt.is === 'Described') return inspectedAppOf(call, attempt, failures);
-    if (attempt.is === 'Failed' && !mayLackPackages(attempt)) {
+    if (attempt.is === 'Failed' && !mayNeedHome(attempt)) {
       showLog(call, attempt.log);
       throw new Unusable(`${options.pod.image}: ${attempt.says}`);
     }
@@ -74,8 +95,8 @@ async function tryPython(
   return undefined;
 }
 
-function mayLackPackages({ says, keepsHome }: Failure): boolean {
-  return says.includes('has no Celery') || (keepsHome !== true && /No module named/.test(says));
+function mayNeedHome({ says, keepsHome }: Failure): boolean {
+  return says.includes('has no Celery') || (keepsHome !== true && /No module named|\/tmp\//.test(says));
 }
 
 function rulesOut({ python, says, usesEntrypoint, is }: Failure, way: Way): boolean {

@@ -1,8 +1,10 @@
 // Plans the WorkerPool of an app that `kubectl arpeggio init` knows only from its image.
+import { defined } from '#core/base/defined.ts';
 import { resourcesSection, verifySection, type SpecSection } from '../../manifest/commented-yaml.ts';
 import { priorityKeysOf, type AppDescription } from './app-description.ts';
-import type { Batching } from './batching.ts';
-import type { InitOptions } from './init-options.ts';
+import { batchingOf } from './batching.ts';
+import { firstNames } from './first-names.ts';
+import type { InitOptions, PodFields } from './init-options.ts';
 import { beatProbesOf, policyComments } from './policy-fields.ts';
 import {
   commandOf,
@@ -13,10 +15,10 @@ import {
   poolTypeOf,
   type InspectedApp,
 } from './pool-sections.ts';
+import { rateLimitAdvice } from './rate-limits.ts';
 
 const separatePoolsComment =
   'CHOOSE: queues that need different nodes or pod sizes belong in separate pools: use --pool-per-queue.';
-const maxNamedTasks = 3;
 const defaultConcurrency = 2;
 const defaultMaxReplicas = 4;
 // These comments ask the user about what the image does not reveal: how its worker is started, and what the app's
@@ -38,24 +40,28 @@ const redBeatComment =
   'CHOOSE: the app has a beat schedule, but a pool cannot run RedBeat. Keep running your own beat, or let the ' +
   'pool run beat_schedule with beat: { scheduler: "celery.beat:PersistentScheduler" }.';
 
-/** Returns the spec of a pool that serves these TaskQueues. */
+/** Returns the spec of a pool that serves these TaskQueues. `brokerQueues` are their names in the broker. */
 export function imagePoolSections(
   queues: readonly string[],
   found: InspectedApp,
   options: InitOptions,
-  { tasksPerSlot, ...batching }: Batching,
+  brokerQueues: readonly (string | undefined)[],
 ): readonly SpecSection[] {
   const { app } = found;
-  const { image, env: _, ...pod } = { ...options.pod, ...found.policyFields };
+  const { tasksPerSlot, ...batching } = batchingOf(app, brokerQueues);
+  const { image, env = [], ...given } = { ...options.pod, ...found.policyFields };
+  const concurrency =
+    poolTypeOf(app) === 'solo' ? 1 : (app.concurrency ?? given.accelerator?.count ?? defaultConcurrency);
+  const pod = { ...given, ...defined({ accelerator: dividedAmong(concurrency, given.accelerator, app) }) };
+  const rateLimit = rateLimitAdvice(app, brokerQueues);
+  const home = found.files?.home === undefined ? [] : [{ name: 'HOME', value: found.files.home }];
   const size = {
-    comments: [
-      'CHOOSE: how many tasks one pod runs at once, and the maximum number of pods. An idle pool scales to zero.',
-    ],
+    comments: sizeComments(pod.accelerator, rateLimit),
     fields: {
-      concurrency: poolTypeOf(app) === 'solo' ? 1 : (app.concurrency ?? defaultConcurrency),
+      concurrency,
       // The calls of a batch share a slot, which only tasksPerSlot expresses.
       autoscaling: {
-        maxReplicas: defaultMaxReplicas,
+        maxReplicas: rateLimit === undefined ? defaultMaxReplicas : 1,
         ...(tasksPerSlot === undefined ? { policy: 'Adaptive' } : { tasksPerSlot }),
       },
     },
@@ -67,13 +73,32 @@ export function imagePoolSections(
     accelerator: pod.accelerator,
     rest: [
       { comments: policyComments(found), fields: pod },
-      envSection(options, keepValuesOf(found).includes('ResultBackend')),
+      envSection({ pod: { env: [...home, ...env] } }, keepValuesOf(found).includes('ResultBackend')),
       size,
       batching,
       pod.resources === undefined ? resourcesSection : {},
       ...lastSections(app, pod.accelerator !== undefined),
     ],
   });
+}
+
+type Accelerator = PodFields['accelerator'];
+
+/** Without `perTask`, every process would load its model onto the first GPU. */
+function dividedAmong(processes: number, accelerator: Accelerator, app: AppDescription): Accelerator {
+  const isOneEach = processes > 1 && accelerator?.count === processes && poolTypeOf(app) === undefined;
+  return isOneEach && /^(nvidia|amd)\.com\//.test(accelerator.resource) ? { ...accelerator, perTask: 1 } : accelerator;
+}
+
+function sizeComments(accelerator: Accelerator, rateLimit: string | undefined): readonly string[] {
+  return [
+    'CHOOSE: how many tasks one pod runs at once, and the maximum number of pods. An idle pool scales to zero.',
+    accelerator !== undefined && 'Each process has its own copy of a model in GPU memory.',
+    accelerator?.perTask !== undefined &&
+      'Each sees one GPU. For tasks that need all, remove accelerator.perTask and set concurrency: 1.',
+    rateLimit !== undefined &&
+      `CHOOSE: maxReplicas is 1, because ${rateLimit} With --pool-per-queue, the other queues scale.`,
+  ].filter((each) => each !== false);
 }
 
 function celeryPlan(found: InspectedApp, options: InitOptions) {
@@ -145,13 +170,12 @@ function coroutineComments(app: AppDescription, pool: string | undefined): reado
 }
 
 function aboutTasks(tasks: readonly string[], comment: (names: string) => string): readonly string[] {
-  const more = tasks.length > maxNamedTasks ? ` and ${tasks.length - maxNamedTasks} more` : '';
-  return tasks.length === 0 ? [] : [comment(tasks.slice(0, maxNamedTasks).join(', ') + more)];
+  return tasks.length === 0 ? [] : [comment(firstNames(tasks))];
 }
 
 function gpuComments(modules: readonly string[]): readonly string[] {
   return [
-    `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, add`,
+    `CHOOSE: the app imports ${modules.join(' and ')}. If these tasks need a GPU, set concurrency: 1 and add`,
     'accelerator: { count: 1, check: Require }',
   ];
 }

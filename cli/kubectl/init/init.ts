@@ -13,7 +13,7 @@ import { isSet, textOption, type Invocation, type CommandHandler } from '../invo
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { appManifests } from './app-manifests.ts';
 import { applyApp, assertCanApply } from './apply-app.ts';
-import { describeApp } from './describe-app.ts';
+import { describeApp, inspectImageFiles } from './describe-app.ts';
 import { convertWorkload } from './from/init-from.ts';
 import { readInitOptions } from './init-options.ts';
 
@@ -42,7 +42,8 @@ async function initImage(call: Invocation): Promise<number> {
   if (isSet(call, 'apply')) await assertCanApply(call, options);
   const secret = await readConnectionSecret(call.cluster, options.connection);
   if (secret.is === 'Invalid') throw new Unusable(secret.problem);
-  const found = await describeApp(call, options);
+  const described = await describeApp(call, options);
+  const found = { ...described, files: await inspectImageFiles(call, options, described) };
   const manifests = appManifests(found, { ...options, namespace: call.cluster.namespace });
   await warnOfSharedQueues(call, manifests);
   if (isSet(call, 'apply')) return applyApp(call, found, options);

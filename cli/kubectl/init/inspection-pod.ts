@@ -16,6 +16,8 @@ export interface StartMethod {
   readonly usesEntrypoint: boolean;
   /** Whether HOME is the image's, as with `celery.keep: [Home]`. */
   readonly keepsHome?: boolean;
+  /** Whether /tmp is the image's folder, and not an empty volume. */
+  readonly showsTmp?: boolean;
   /** On OpenShift the namespace assigns the user and groups, and rejects any others. */
   readonly namespaceChoosesUser: boolean;
 }
@@ -34,6 +36,7 @@ export function buildInspectionPod(
   const { containers = [], volumes = [], ...pod } = buildDeployment(pool, inputs).spec.template.spec ?? {};
   const deadlineSeconds = Math.ceil(options.timeoutMs / 1_000) + 60;
   const command = [...start.python, '-c', ...describingProgram(options.app)];
+  const leftOut = [connectionVolumeName, ...(start.showsTmp === true ? ['tmp'] : [])];
   const spec = {
     ...pod,
     restartPolicy: 'Never',
@@ -48,9 +51,9 @@ export function buildInspectionPod(
       // This also holds back the other probes, which a policy may require, and which would fail without a worker.
       startupProbe: { ...worker.startupProbe, initialDelaySeconds: deadlineSeconds },
       terminationMessagePolicy: 'File',
-      volumeMounts: worker.volumeMounts?.filter(({ name }) => name !== connectionVolumeName),
+      volumeMounts: worker.volumeMounts?.filter(({ name }) => !leftOut.includes(name)),
     })),
-    volumes: volumes.filter(({ name }) => name !== connectionVolumeName),
+    volumes: volumes.filter(({ name }) => !leftOut.includes(name)),
   };
   const labels = { ...options.pod.podLabels, 'app.kubernetes.io/name': 'arpeggio-init' };
   return { apiVersion: 'v1', kind: 'Pod', metadata: { ...metadata, labels }, spec } as KubeObject;

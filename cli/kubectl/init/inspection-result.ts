@@ -97,5 +97,9 @@ function rewordForFlags(reason: string | undefined, sentence: string): string {
   if (reason === 'CeleryMissing')
     return `${says}. Pools never run as root: if the packages are another user's, give --run-as-user; if they are root's, end the Dockerfile with "ENV HOME=/root" and "RUN chmod -R g=u /root"`;
   const mayLackSettings = reason === 'AppNotImportable' && !says.includes('--app');
-  return mayLackSettings ? `${says}. If its settings need variables or files, give --env, --env-from or --mount` : says;
+  if (!mayLackSettings) return says;
+  const hidden = says.includes('FileNotFoundError')
+    ? ". Pods do not see the image's files in /tmp, and find those in its home only with --env HOME=FOLDER"
+    : '';
+  return `${says}. If its settings need variables or files, give --env, --env-from or --mount${hidden}`;
 }

@@ -5,6 +5,7 @@ import { celeryVariables } from '#core/resources/worker-pool/celery-worker.ts';
 import { cudaForkAdvice, cudaForkError } from '#core/why/pools/prefork-advice.ts';
 import type { AppDescription } from './app-description.ts';
 import type { SpecSection } from '../../manifest/commented-yaml.ts';
+import type { FilesPlan } from './image-files.ts';
 import type { PodFields } from './init-options.ts';
 
 /** The description of an app, and how Python was started in its image. */
@@ -16,6 +17,8 @@ export interface InspectedApp {
   readonly policyFields?: Partial<PodFields>;
   /** Why Python did not start through the image's ENTRYPOINT. */
   readonly entrypointFailure?: string | undefined;
+  /** Absent with `--from`. */
+  readonly files?: FilesPlan;
 }
 
 /** Maps the module names of Celery's execution pools to their values in `celery.pool`. */
@@ -74,11 +77,11 @@ export function poolSections(plan: PoolPlan): readonly SpecSection[] {
 
 /** Only a suggestion, because the app may run well on its fallback to the CPU. */
 function gpuCheckComments(accelerator: PoolPlan['accelerator']): readonly string[] {
-  const { resource = 'nvidia.com/gpu', count = 1 } = accelerator ?? {};
+  const { resource = 'nvidia.com/gpu', count = 1, perTask } = accelerator ?? {};
   if (accelerator === undefined || !resource.startsWith('nvidia.com/')) return [];
   return [
     'So that a pod whose GPUs do not work takes no task, set',
-    `accelerator: { resource: ${resource}, count: ${count}, check: Require }`,
+    `accelerator: { resource: ${resource}, count: ${count}, ${perTask === undefined ? '' : `perTask: ${perTask}, `}check: Require }`,
   ];
 }
 

@@ -19,7 +19,7 @@ from ..shared_with_operator import DESCRIPTION_BEGUN, DESCRIPTION_MARK
 from ..startup.image_check import import_celery
 
 if TYPE_CHECKING:
-    from celery import Celery
+    from celery import Celery, Task
     from kombu import Queue
 
 GPU_MODULES = ('torch', 'tensorflow', 'jax', 'cupy')
@@ -88,6 +88,7 @@ def describe(app: Celery) -> dict[str, Any]:
         'coroutineTasks': coroutines,
         'wrappedCoroutineTasks': [name for name in own if may_return_coroutine(own[name]) and name not in coroutines],
         'batchSizes': {name: batch_size_of(task) for name, task in own.items() if batch_size_of(task)},
+        'rateLimits': {name: str(own[name].rate_limit) for name in routes.tasks if _has_rate_limit(own[name])},
         'hasGreenlet': find_spec('greenlet') is not None,
         'hasTorch': 'torch' in sys.modules or find_spec('torch') is not None,
         'gpuModules': [name for name in GPU_MODULES if name in sys.modules],
@@ -151,6 +152,12 @@ def _queue_fields(name: str, queue: Queue | None) -> dict[str, Any]:
         'isTransient': bool(not queue.durable or queue.auto_delete or queue.exclusive),
         **({'transientOptions': transient} if transient else {}),
     }
+
+
+def _has_rate_limit(task: Task) -> bool:
+    from celery.utils.time import rate
+
+    return not task.app.conf.worker_disable_rate_limits and bool(rate(task.rate_limit))
 
 
 def _scheme_of(url: object) -> str:

@@ -7,5 +7,5 @@ RUN python -m venv --without-pip .venv \
     && mkdir -p /root/.local/bin && echo 'exec uv "$@"' > /root/.local/bin/roots-uv \
     && python -c "import os; os.chmod('/root/.local/bin/roots-uv', 0o755); os.chmod('/root/.local', 0o700)"
 ENV PATH=/root/.local/bin:/opt/uv/bin:$PATH HOME=/app
-RUN echo 'exec "$HOME/.venv/bin/python" "$@"' > by-home.sh
+RUN echo 'exec "$HOME/.venv/bin/python" "$@"' > by-home.sh && echo weights > /tmp/model.pt
 COPY shop.py .

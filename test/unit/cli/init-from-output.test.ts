@@ -1,5 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, test } from 'vitest';
+import { scalingSection } from '#cli/kubectl/init/from/convert-scaling.ts';
+import type { SourceObject, Workload } from '#cli/kubectl/init/from/workload.ts';
 import { fieldsOf } from '#cli/manifest/manifest.ts';
 import { converted, convertedWith, deployment, envOf, object, sh } from './convert-workloads.ts';
 
@@ -277,3 +279,28 @@ test.each<[string, object, object[], string]>([
     expect(text).toContain(says);
   },
 );
+
+const byClock = {
+  type: 'cron',
+  metadata: { timezone: 'UTC', start: '0 8 * * *', end: '0 18 * * *', desiredReplicas: '3' },
+};
+test.each([
+  ['a Deployment with two pods', 2, undefined, false],
+  ["a ScaledObject's range", 1, { maxReplicaCount: 7 }, false],
+  ['a followed Deployment without pods', 0, undefined, true],
+  ['a ScaledObject that only follows the clock', 1, { triggers: [byClock] }, true],
+])(
+  '`kubectl arpeggio init --from` names a task with a `rate_limit` only if the pool may have more pods than %s',
+  (_what, replicas, scaler, isNamed) => {
+    const workload = object('Deployment', 'worker', { spec: { replicas } }) as unknown as Workload;
+    const spec = { scaleTargetRef: { name: 'worker' }, ...scaler };
+    const objects = scaler ? [object('ScaledObject', 'size', { spec }) as unknown as SourceObject] : [];
+    const { notices } = scalingSection(workload, objects, true, 'the rate_limit of receipt');
+    expect(notices.some(({ text, needsDecision }) => needsDecision && text.includes('receipt'))).toBe(isNamed);
+  },
+);
+
+test('`kubectl arpeggio init --from` guesses one process for a worker with a GPU', async () => {
+  const { pool } = await converted(deployment({ resources: { limits: { 'nvidia.com/gpu': 1 } } }));
+  expect(pool).toMatchObject({ concurrency: 1 });
+});

@@ -3,6 +3,7 @@ import { checkManifests } from '#cli/check/check-manifests.ts';
 import type { AppDescription } from '#cli/kubectl/init/app-description.ts';
 import { appManifests } from '#cli/kubectl/init/app-manifests.ts';
 import { applyApp, assertCanApply } from '#cli/kubectl/init/apply-app.ts';
+import type { FilesPlan } from '#cli/kubectl/init/image-files.ts';
 import { buildInspectionPod } from '#cli/kubectl/init/inspection-pod.ts';
 import { readInitOptions } from '#cli/kubectl/init/init-options.ts';
 import { inspectionResultOf } from '#cli/kubectl/init/inspection-result.ts';
@@ -39,6 +40,7 @@ const shop: AppDescription = {
   hasGreenlet: false,
   gpuModules: [],
   batchSizes: {},
+  rateLimits: {},
   needsHome: false,
   virtualenvPython: null,
 };
@@ -46,8 +48,8 @@ const shop: AppDescription = {
 const optionsOf = (options: object) => readInitOptions({ words: ['shop:1'], options: { app: 'shop', ...options } });
 
 /** The text, which `arpeggio check` finds sound, and the spec of each object by its name. */
-function printed(app: Partial<AppDescription>, options: object = {}) {
-  const found = { app: { ...shop, ...app }, python: ['python'], usesEntrypoint: true };
+function printed(app: Partial<AppDescription>, options: object = {}, files: FilesPlan = { comments: [] }) {
+  const found = { app: { ...shop, ...app }, python: ['python'], usesEntrypoint: true, files };
   const text = appManifests(found, { ...optionsOf(options), namespace: 'shop' });
   const { manifests, findings } = parseManifests({ name: 'shop.yaml', text });
   expect([...findings, ...checkManifests(manifests).findings]).toEqual([]);
@@ -148,6 +150,42 @@ describe('the YAML that `kubectl arpeggio init` generates for a Celery app', () 
         verifyTemplate: true,
       },
     });
+  });
+
+  test.each<[string, Partial<AppDescription>, number, number | undefined]>([
+    ['1', {}, 1, undefined],
+    ['4', {}, 4, 1],
+    ['4', { concurrency: 4 }, 4, 1],
+    ['1', { concurrency: 3 }, 3, undefined],
+    ['4', { concurrency: 1 }, 1, undefined],
+    ['2', { pool: 'threads' }, 2, undefined],
+    ['2', { pool: 'solo' }, 1, undefined],
+    ['intel.com/gpu=2', {}, 2, undefined],
+  ])(
+    'gives each GPU one process unless the app has its own concurrency: --gpus %s, app %j',
+    (gpus, app, concurrency, perTask) => {
+      const pool = fieldsOf(printed(app, { gpus }).specs['shop']);
+      expect([pool['concurrency'], fieldsOf(pool['accelerator'])['perTask']]).toEqual([concurrency, perTask]);
+    },
+  );
+
+  test("gives one pod at most to the pool of a task with a `rate_limit`, and offers a TaskQueue's `rateLimit` instead", () => {
+    const { specs, text } = printed({ rateLimits: { receipt: '12/m' } }, { poolPerQueue: true });
+    expect(specs).toMatchObject({
+      'shop-mail': { autoscaling: { maxReplicas: 1 } },
+      'shop-default': { autoscaling: { maxReplicas: 4 } },
+    });
+    expect(text.replaceAll(/\n *# /g, ' ').match(/CHOOSE: [^:]*receipt \(12\/m\).*set rateLimit/g)).toHaveLength(1);
+  });
+
+  test('sets the HOME in which the image has its files, and names those that pods cannot read before the first object', () => {
+    const { specs, text } = printed(
+      {},
+      { env: ['A=$(HOME)'] },
+      { home: '/home/app', comments: ['CHOOSE: /tmp/model'] },
+    );
+    expect(specs['shop']).toMatchObject({ env: [{ name: 'HOME', value: '/home/app' }, { name: 'A' }] });
+    expect(text.split('apiVersion')[0]).toContain('# CHOOSE: /tmp/model');
   });
 
   test('omits `verifyTemplate`, which starts a trial pod, if the app may need a GPU', () => {
@@ -294,6 +332,14 @@ test.each([true, false])(
     expect(JSON.stringify(pod).includes('secretKeyRef')).toBe(!usesEntrypoint);
   },
 );
+
+test("the pod in which `kubectl arpeggio init` lists an image's files has no volume at /tmp, and the image's HOME", () => {
+  const start = { python: ['python'], usesEntrypoint: false, namespaceChoosesUser: false };
+  const podOf = (more: object) =>
+    JSON.stringify(buildInspectionPod(optionsOf({}), { ...start, ...more }, { name: 'ask' }));
+  expect(podOf({})).toMatch(/"HOME".*"mountPath":"\/tmp"|"mountPath":"\/tmp".*"HOME"/);
+  expect(podOf({ showsTmp: true, keepsHome: true })).not.toMatch(/"name":"(HOME|tmp)"/);
+});
 
 test('`kubectl arpeggio init` points out app settings that a WorkerPool replaces or does not know, and a Celery version that is too new', () => {
   expect(printed({}).text).not.toContain('NOTE');

@@ -26,10 +26,12 @@ export function triggerQueuesOf(workload: Workload, objects: readonly SourceObje
   });
 }
 
+/** `rateLimit` names the tasks whose limit grows with the pods, if there are any. */
 export function scalingSection(
   workload: Workload,
   objects: readonly SourceObject[],
   isFollowed: boolean,
+  rateLimit: string | undefined,
 ): WithNotices<readonly SpecSection[]> {
   const scaler = scalerOf(workload, objects);
   // A followed Deployment is kept at zero.
@@ -43,12 +45,16 @@ export function scalingSection(
           suggested: { autoscaling: { policy: 'Adaptive', maxReplicas: Math.max(1, replicas) } },
         },
       ],
-      notices: [],
+      notices: replicas > workload.spec.replicas ? morePodsNotices(rateLimit) : [],
     };
-  return rangeOf(scaler);
+  return rangeOf(scaler, rateLimit);
 }
 
-function rangeOf(scaler: SourceObject): WithNotices<readonly SpecSection[]> {
+function morePodsNotices(rateLimit: string | undefined): readonly Notice[] {
+  return decision(rateLimit !== undefined && `the pool may have more pods than the workload, and ${rateLimit}`);
+}
+
+function rangeOf(scaler: SourceObject, rateLimit: string | undefined): WithNotices<readonly SpecSection[]> {
   const {
     minReplicas = 1,
     maxReplicas,
@@ -59,7 +65,7 @@ function rangeOf(scaler: SourceObject): WithNotices<readonly SpecSection[]> {
   const isKeda = scaler.kind === 'ScaledObject';
   const min = Number(isKeda ? idleReplicaCount : minReplicas);
   const max = Number(isKeda ? maxReplicaCount : maxReplicas);
-  const timed = windowsOf(scaler, { min, minWhileActive: Number(minReplicaCount), max });
+  const timed = windowsOf(scaler, { min, minWhileActive: Number(minReplicaCount), max }, rateLimit);
   const fields = {
     autoscaling: { policy: 'Adaptive', minReplicas: min, ...timed.value },
     // A pool at zero would show no fault before the old workers stop.
@@ -83,7 +89,11 @@ function lostSettingsOf(scaler: SourceObject): readonly Notice[] {
 }
 
 /** Returns `maxReplicas` and `windows`. With nothing but cron triggers, KEDA never exceeds the largest of them. */
-function windowsOf(scaler: SourceObject, range: Record<'min' | 'minWhileActive' | 'max', number>): WithNotices<Fields> {
+function windowsOf(
+  scaler: SourceObject,
+  range: Record<'min' | 'minWhileActive' | 'max', number>,
+  rateLimit: string | undefined,
+): WithNotices<Fields> {
   const triggers = triggersOf(scaler);
   const cronTriggers = triggers.filter(({ type }) => type === 'cron');
   const converted = allOf(cronTriggers.map((each) => convertCronTrigger(each, range.minWhileActive, range.max)));
@@ -102,6 +112,7 @@ function windowsOf(scaler: SourceObject, range: Record<'min' | 'minWhileActive' 
       isByClockAlone &&
         `outside its windows, ${titleOf(scaler)} keeps ${pluralize(range.min, 'pod')} even while tasks wait. The pool starts up to maxReplicas for them at any time.`,
     ),
+    ...(isByClockAlone ? morePodsNotices(rateLimit) : []),
   ];
   return { value: { maxReplicas, windows }, notices };
 }

@@ -8,6 +8,7 @@ import { fieldsOf } from '../../../manifest/manifest.ts';
 import { batchingOf } from '../batching.ts';
 import { policyComments } from '../policy-fields.ts';
 import { commandOf, envSection, poolSections, poolTypeOf, type Kept } from '../pool-sections.ts';
+import { rateLimitAdvice } from '../rate-limits.ts';
 import { isRedis, schemeOf } from './connection-command.ts';
 import { suggestedBeat } from './convert-beat.ts';
 import { scalingSection } from './convert-scaling.ts';
@@ -95,8 +96,10 @@ export function poolYaml(draft: PoolDraft, context: PoolContext): WithNotices<st
   return { value: formatObjectYaml('WorkerPool', draft.name, sections, context.namespace), notices };
 }
 
-function sizeOf({ form, worker, overrides }: PoolDraft, objects: readonly SourceObject[]) {
-  if (form !== 'BeatOnly') return scalingSection(worker.workload, objects, overrides !== undefined);
+function sizeOf(draft: PoolDraft, objects: readonly SourceObject[]) {
+  const { form, worker, overrides, found } = draft;
+  const rateLimit = found && rateLimitAdvice(found.app, consumedQueuesOf(draft));
+  if (form !== 'BeatOnly') return scalingSection(worker.workload, objects, overrides !== undefined, rateLimit);
   const comments = ['This pool only runs the beat, which needs celery.app.'];
   return { value: [{ comments, fields: { replicas: 0 } }], notices: [] };
 }
@@ -174,7 +177,7 @@ function poolOf({ command, found }: PoolDraft): unknown {
 /** The fields that say how Celery runs, without those that the schema refuses. */
 function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly string[]): WithNotices<Fields> {
   const { command, found } = draft;
-  const known = concurrencyOf(draft) ?? guessedConcurrency;
+  const known = concurrencyOf(draft) ?? (draft.pod.accelerator === undefined ? guessedConcurrency : 1);
   const own = draft.form === 'Attached' ? attachedFieldsOf(draft) : commandFieldsOf(draft);
   const keep = [results.keep, own.value['keep'] ?? []].flat();
   const consumesBroadcasts = consumedQueuesOf(draft).some((name) => isBroadcastQueue(draft, name));
