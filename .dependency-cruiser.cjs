@@ -206,6 +206,8 @@ module.exports = {
     ),
   ],
   options: {
+    // The linter drops the prefix `node:`, and this module has no name without it.
+    builtInModules: { add: ['ffi'] },
     // Its search for cycles walks the graph once per import. test/architecture.test.ts finds them in one walk.
     skipAnalysisNotInRules: true,
     tsConfig: { fileName: 'tsconfig.json' },

@@ -9,7 +9,7 @@ async function check(env: NodeJS.ProcessEnv, timeoutMs = 60_000) {
 
 test.each([
   ['Node cannot spawn it', { TOO_LONG: 'x'.repeat(2 ** 20) }],
-  ['Node has no FFI', { NODE_OPTIONS: '--no-experimental-ffi' }],
+  ['it exits with an error', { NODE_OPTIONS: '--import=data:text/javascript,process.exit(1)' }],
 ])(
   'a process that cannot call the GPU driver leaves the GPUs unverified, and is no fault of theirs: %s',
   async (_why, env) => {
