@@ -38,7 +38,9 @@ test.each([
     startLaunched({ ...machine, env, connection, app: join(gpuTasks, 'gpu_app.py'), podUid: `celery-${name}` }),
     startWorker({ env, connection, tasks: gpuTasks, podUid: `typescript-${name}` }),
   ]);
-  onTestFinished(async () => void (await Promise.all([celery.stop(0), typescript.stop('SIGKILL')])));
+  onTestFinished(async () => {
+    await Promise.all([celery.stop(0), typescript.stop('SIGKILL')]);
+  });
   const verdict = await verdictOf(`celery-${name}`);
   expect(verdict).toMatchObject(expected);
   expect(await verdictOf(`typescript-${name}`)).toEqual(verdict);

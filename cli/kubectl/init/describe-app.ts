@@ -3,13 +3,12 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { redacted } from '#core/celery/command-line/credentials.ts';
 import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import { Unusable } from '../../exit-code.ts';
 import { formatCommandError } from '../format-error.ts';
 import type { Invocation } from '../invocation.ts';
 import { planImageFiles, type FilesPlan } from './image-files.ts';
 import type { InitOptions, PodFields } from './init-options.ts';
-import type { StartMethod } from './inspection-pod.ts';
+import { imageFilesSource, type StartMethod } from './inspection-pod.ts';
 import { fieldsForRefusal } from './policy-fields.ts';
 import type { InspectedApp } from './pool-sections.ts';
 import { runInspectionPod, type InspectionOutcome } from './run-inspection-pod.ts';
@@ -51,7 +50,7 @@ export async function inspectImageFiles(
   const { app, python, policyFields } = found;
   const pod = { ...options.pod, ...policyFields };
   const interpreter = app.virtualenvPython === null ? python : [app.virtualenvPython];
-  const program = [...interpreter, '-c', String(pythonSources()['pod_commands/image_files.py'])];
+  const program = [...interpreter, '-c', imageFilesSource()];
   const way = { python: program, usesEntrypoint: false, keepsHome: true, showsTmp: true };
   const { log } = await runAdmitted(call, { ...options, pod }, way).catch((error: unknown) => {
     // A quota may still count the earlier pod.

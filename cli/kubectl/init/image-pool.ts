@@ -50,8 +50,7 @@ export function imagePoolSections(
   const { app } = found;
   const { tasksPerSlot, ...batching } = batchingOf(app, brokerQueues);
   const { image, env = [], ...given } = { ...options.pod, ...found.policyFields };
-  const concurrency =
-    poolTypeOf(app) === 'solo' ? 1 : (app.concurrency ?? given.accelerator?.count ?? defaultConcurrency);
+  const concurrency = concurrencyOf(app, given.accelerator);
   const pod = { ...given, ...defined({ accelerator: dividedAmong(concurrency, given.accelerator, app) }) };
   const rateLimit = rateLimitAdvice(app, brokerQueues);
   const home = found.files?.home === undefined ? [] : [{ name: 'HOME', value: found.files.home }];
@@ -83,6 +82,10 @@ export function imagePoolSections(
 }
 
 type Accelerator = PodFields['accelerator'];
+
+function concurrencyOf(app: AppDescription, accelerator: Accelerator): number {
+  return poolTypeOf(app) === 'solo' ? 1 : (app.concurrency ?? accelerator?.count ?? defaultConcurrency);
+}
 
 /** Without `perTask`, every process would load its model onto the first GPU. */
 function dividedAmong(processes: number, accelerator: Accelerator, app: AppDescription): Accelerator {

@@ -87,3 +87,8 @@ export function describingProgram(app: string): readonly string[] {
 export function workerQueuesSource(): string {
   return String(pythonSources()['pod_commands/worker_queues.py']);
 }
+
+/** The program that lists the files in an image's home folders and /tmp. */
+export function imageFilesSource(): string {
+  return String(pythonSources()['pod_commands/image_files.py']);
+}

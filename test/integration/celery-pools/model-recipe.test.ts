@@ -38,7 +38,9 @@ test.concurrent.for(['prefork', 'threads', 'solo', 'gevent', 'asyncio'] as const
     const packages = pool === 'gevent' || pool === 'asyncio' ? { requirements: withGreenPools } : {};
     const worker = await startLaunched({ ...packages, app, connection, pool, podUid: pool, queues: [pool] });
     const client = new Client(connection);
-    onTestFinished(async () => void (await Promise.all([client.close(), worker.stop(0)])));
+    onTestFinished(async () => {
+      await Promise.all([client.close(), worker.stop(0)]);
+    });
     const result = await client.task('predict', { queue: pool }).delay();
     expect(await result.get()).toEqual({ isLoadedOnceByThisProcess: true, device: 'cuda' });
   },

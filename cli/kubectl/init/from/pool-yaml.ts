@@ -39,7 +39,6 @@ export interface PoolContext {
 }
 
 const maxConcurrency = 1_000;
-const guessedConcurrency = 2;
 
 /** The queues that the worker consumes, by their names in the broker, with its Broadcast queues. */
 export function consumedQueuesOf(draft: PoolDraft): readonly string[] {
@@ -146,6 +145,11 @@ function concurrencyOf(draft: PoolDraft): number | undefined {
   return poolOf(draft) === 'solo' ? 1 : (draft.command.concurrency ?? draft.found?.app.concurrency ?? undefined);
 }
 
+/** Each process would load its own copy of a model onto the first GPU. */
+function guessedConcurrencyOf({ pod }: PoolDraft): number {
+  return pod.accelerator === undefined ? 2 : 1;
+}
+
 interface Results {
   readonly keep: readonly Kept[];
   readonly resultsWithoutBackend?: string;
@@ -177,7 +181,7 @@ function poolOf({ command, found }: PoolDraft): unknown {
 /** The fields that say how Celery runs, without those that the schema refuses. */
 function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly string[]): WithNotices<Fields> {
   const { command, found } = draft;
-  const known = concurrencyOf(draft) ?? (draft.pod.accelerator === undefined ? guessedConcurrency : 1);
+  const known = concurrencyOf(draft) ?? guessedConcurrencyOf(draft);
   const own = draft.form === 'Attached' ? attachedFieldsOf(draft) : commandFieldsOf(draft);
   const keep = [results.keep, own.value['keep'] ?? []].flat();
   const consumesBroadcasts = consumedQueuesOf(draft).some((name) => isBroadcastQueue(draft, name));
