@@ -135,11 +135,14 @@ def test_the_description_of_a_celery_app_keeps_the_order_of_its_queues_if_queue_
 
 
 def test_the_description_of_a_celery_app_lists_the_rate_limits_that_a_worker_would_enforce():
+    def work():
+        pass
+
     def limits_with(**settings):
         app = Celery(set_as_current=False)
         app.conf.update(settings)
         for name, options in {'own': {'rate_limit': '12/m'}, 'zero': {'rate_limit': '0/s'}, 'plain': {}}.items():
-            app.task(name=name, shared=False, **options)(lambda: None)
+            app.task(name=name, shared=False, **options)(work)
         app.finalize()
         return {name: rate for name, rate in describe(app)['rateLimits'].items() if name in ('own', 'zero', 'plain')}
 
