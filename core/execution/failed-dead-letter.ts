@@ -14,20 +14,14 @@ export interface DeadLetterCause {
   readonly message: string;
   /** If true, the broker keeps the dead letter only for a queue with `keptFailures`. */
   readonly needsKeepFailed?: boolean;
+  readonly hasRunErrbacks?: boolean;
 }
-
-export const taskTracking = {
-  /** A task has worked in a worker once its successes there lead its failures by this many. */
-  workingLead: 4,
-  /** A worker counts for this many task names. Clients can send any number of unknown ones. */
-  maxTasks: 10_000,
-} as const;
 
 /**
  * A task of a Workflow gets no dead letter, because the Workflow would not see another result. Nor does a duplicate,
  * because its primary has one.
  */
-export function isKeepable({ headers }: TaskMessage): boolean {
+function isKeepable({ headers }: TaskMessage): boolean {
   return !headers.has(keyHeader) && !headers.has(replacesHeader) && !headers.has(mergedHeader);
 }
 
@@ -38,5 +32,16 @@ export function isKeepable({ headers }: TaskMessage): boolean {
 export function failedDeadLetterOf(message: TaskMessage, outcome: EndOutcome): DeadLetterCause | undefined {
   if (!isKeepable(message)) return undefined;
   const error = attemptEndOf(outcome, { isRetried: false, nowMs: 0 }).error ?? '';
-  return { reason: failedReason, message: error, needsKeepFailed: outcome.kind !== 'NotRegistered' };
+  if (outcome.kind === 'NotRegistered') return { reason: failedReason, message: error, needsKeepFailed: false };
+  return withErrbacksOf(message, { reason: failedReason, message: error, needsKeepFailed: true });
+}
+
+export function withErrbacksOf(message: TaskMessage, cause: DeadLetterCause): DeadLetterCause {
+  return hasErrbacks(message) ? { ...cause, hasRunErrbacks: true } : cause;
+}
+
+/** Whether a failure of the task starts errbacks: its own, or those of a chord that waits for it or for its chain. */
+export function hasErrbacks({ embed }: TaskMessage): boolean {
+  const chords = [embed.chord ?? '', ...embed.chain.filter((step) => step.includes('"chord":'))];
+  return embed.errbacks.length > 0 || chords.some((text) => text.includes('"link_error"'));
 }

@@ -23,7 +23,7 @@ import {
 } from '../celery/task-message.ts';
 import { applySignature, groupTuple, taskTuple, type AppliedSignature, type ChordHeader } from './apply-signature.ts';
 import { errbackDrafts } from './errbacks.ts';
-import { failedDeadLetterOf, type DeadLetterCause } from './failed-dead-letter.ts';
+import { failedDeadLetterOf, withErrbacksOf, type DeadLetterCause } from './failed-dead-letter.ts';
 import { unreachableTasksOf, type UnreachableTask } from './unreachable-tasks.ts';
 import type { EndOutcome, Outcome, Poisonous, RaisedError } from './outcome.ts';
 import type { SettleContext } from './settle-context.ts';
@@ -251,7 +251,8 @@ function revoke(message: TaskMessage, reason: string, context: SettleContext): T
 
 function poison(message: TaskMessage, outcome: Poisonous, context: SettleContext): TaskEffects {
   const raised = celeryError('PoisonMessage', describePoison(outcome));
-  return { ...failTask(message, raised, context), deadLetter: poisonDeadLetterOf(outcome) };
+  const cause = poisonDeadLetterOf(outcome);
+  return { ...failTask(message, raised, context), deadLetter: cause && withErrbacksOf(message, cause) };
 }
 
 /** One of Celery's own exceptions, without a traceback. */

@@ -39,6 +39,7 @@ export interface ParsedDeadLetter {
   readonly message: string;
   readonly at: string | undefined;
   readonly release?: string | undefined;
+  readonly hasRunErrbacks?: unknown;
   readonly shown: ShownMessage;
 }
 
@@ -53,6 +54,7 @@ function parseCompleteLetter(text: string): ParsedDeadLetter {
   const { reason, message, at } = letter;
   return {
     release: stringOf(letter['release']),
+    hasRunErrbacks: letter['hasRunErrbacks'],
     reason: stringOf(reason) ?? unreadable.reason,
     message: stringOf(message) ?? '',
     at: typeof at === 'string' ? at : undefined,
@@ -71,6 +73,7 @@ function parseTruncatedLetter(head: string, tail: string): ParsedDeadLetter {
     afterBody === -1 ? undefined : parseObjectOrUndefined(`{"text":"${tail.slice(afterBody)}`)?.['text'];
   return {
     release: stringOf(fields['release']),
+    hasRunErrbacks: fields['hasRunErrbacks'],
     reason: stringOf(reason) ?? unreadable.reason,
     message: stringOf(message) ?? '',
     at: typeof at === 'string' ? at : undefined,

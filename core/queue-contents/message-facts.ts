@@ -5,6 +5,7 @@ import { fieldsOf, stringOf } from '../base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '../celery/decode-task-message.ts';
 import { realTaskNameOf } from '../celery/values/large-value.ts';
 import { keyHeader, resentHeader } from '../celery/task-message.ts';
+import { hasErrbacks } from '../execution/failed-dead-letter.ts';
 import { parseObjectOrUndefined, type ShownMessage } from './list-entry.ts';
 
 /** The fields of a message that are shown to users, or are needed to send it again. */
@@ -14,6 +15,8 @@ export interface MessageFacts {
   /** JSON text, possibly truncated. Undefined if the message is unreadable, or too long to be read completely. */
   readonly args: string | undefined;
   readonly kwargs: string | undefined;
+  /** Undefined if the arguments are. */
+  readonly hasErrbacks?: boolean;
   readonly priority: number;
   /** ISO 8601, as the client wrote it. */
   readonly expires: string | undefined;
@@ -51,11 +54,15 @@ export function messageFactsOf(message: ShownMessage, options: ArgumentDisplayOp
 function argumentsOf(
   { text, isCut }: ShownMessage,
   { maxCharacters, inflate }: ArgumentDisplayOptions,
-): Pick<MessageFacts, 'args' | 'kwargs'> {
+): Pick<MessageFacts, 'args' | 'kwargs' | 'hasErrbacks'> {
   const decoded = isCut ? undefined : decodeTaskMessage(text, inflate);
   if (decoded?.ok !== true) return { args: undefined, kwargs: undefined };
   const { argsText, kwargsText } = decoded.value;
-  return { args: shorten(argsText, maxCharacters), kwargs: shorten(kwargsText, maxCharacters) };
+  return {
+    args: shorten(argsText, maxCharacters),
+    kwargs: shorten(kwargsText, maxCharacters),
+    hasErrbacks: hasErrbacks(decoded.value),
+  };
 }
 
 function earlierDeadLettersOf(value: unknown): MessageFacts['before'] {

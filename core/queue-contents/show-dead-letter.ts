@@ -21,8 +21,10 @@ export function showDeadLetter(
   { namespace, queue }: { readonly namespace: string; readonly queue: string },
   shown: ArgumentDisplayOptions,
 ): FoundDeadLetter {
-  const { reason, message, at, release, shown: deadMessage } = parseDeadLetterEntry(entry);
+  const { reason, message, at, release, hasRunErrbacks, shown: deadMessage } = parseDeadLetterEntry(entry);
   const facts = messageFactsOf(deadMessage, shown);
+  // In format 10, the letters of a release do not say whether errbacks have run.
+  const mayHaveRun = release !== undefined && !message.startsWith('NotRegistered') && facts.hasErrbacks !== false;
   const entryRef: EntryRef = { queue, mark: entry.mark };
   const fields: DeadLetterFields = {
     queue,
@@ -33,6 +35,7 @@ export function showDeadLetter(
     count: (facts.before?.count ?? 0) + 1,
     ...defined({ firstTime: facts.before?.firstTime ?? at, lastTime: at, workflow: facts.workflowUid }),
     ...defined({ args: facts.args, kwargs: facts.kwargs, release }),
+    ...((hasRunErrbacks ?? mayHaveRun) === true && { hasRunErrbacks: true }),
     bytes: entry.bytes,
   };
   const labels = { queue, task: facts.task, reason, ...defined({ release }) };

@@ -5,15 +5,13 @@ import { msOf, secondsTimeOf } from '../base/iso-date.ts';
 import type { FailedTask, FailingTask, PastRelease, ReleaseHealth } from '../resources/worker-pool/release-health.ts';
 import { chooseTarget, countsOn, hasWorkedOn, historyOf, withRelease, type StoredCounts } from './release-history.ts';
 import { tasksOfSibling, withCounts, type PoolHistories } from './shared-evidence.ts';
-import { failsMoreThan, isWorking, minFailures, statusTextOf } from './task-outcome.ts';
+import { failsMoreThan, failuresPerDoubt, isWorking, minFailures, statusTextOf } from './task-outcome.ts';
 
 /** How long an outage is assumed to last. A release with inconclusive failures is tried again after that. */
 export const outageMs = 10 * 60_000;
 const hourMs = 3_600_000;
 /** Each undo replaces all pods twice, so an outage whose errors keep changing must not repeat it forever. */
 const maxUndos = 4;
-/** A task must fail this often for each sign of an outage: it has also succeeded, or it has a network error. */
-const failuresPerDoubt = 15;
 
 export interface ReleaseFacts {
   readonly tasks: readonly FailedTask[];

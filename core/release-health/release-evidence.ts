@@ -125,6 +125,11 @@ export class ReleaseEvidence {
       .slice(0, failureLimits.tasks);
   }
 
+  /** Returns the tasks that have worked on the release, and so get no verdict. */
+  workingTasks(): readonly string[] {
+    return [...this.#tasks].flatMap(([name, { trial }]) => (trial.state === 'Working' ? name : [])).sort();
+  }
+
   storedCountsOf(task: string): readonly StoredCounts[] {
     return this.#tasks.get(task)?.stored ?? [];
   }

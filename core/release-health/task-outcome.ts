@@ -77,7 +77,10 @@ export function isWorking({ failed, total }: OutcomeCounts): boolean {
 
 /** Fewer attempts with the same outcome may be chance. */
 export const minAttempts = 3;
+/** A verdict needs this many failures. */
 export const minFailures = 5;
+/** An undo needs this many for each sign of an outage: the task has also succeeded, or it has a network error. */
+export const failuresPerDoubt = 15;
 const maxChance = 1e-4;
 /** Even a task that has never failed is assumed to fail this often. */
 const minUsualRate = 0.05;

@@ -73,7 +73,8 @@ export class Backlogs implements ServedResource<Backlog> {
     if (taskQueue === undefined) return undefined;
     const queue = await openOrFail(this.#gateway, taskQueue);
     const keys = await countKeys(taskQueue, queue, { withNames: false });
-    return { ...(await countBacklog(taskQueue, queue)), ...(await countNames(queue)), ...keys };
+    const notKept = defined({ notKept: (await queue.contents.dead.countNotKept()) || undefined });
+    return { ...(await countBacklog(taskQueue, queue)), ...(await countNames(queue)), ...keys, ...notKept };
   }
 
   /** The TaskQueue must have `spec.leaving`, or a running operator would undo the change. */

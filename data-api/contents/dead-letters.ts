@@ -64,12 +64,13 @@ export class DeadLetters implements ServedResource<DeadLetter> {
     const found = await findDeadLetterEntry(this.#options, ref);
     if (found === undefined) return undefined;
     const letter = await this.#show(found);
-    requireSendAgain(change, letter);
+    const send = sendLabelIn(change);
+    requireSendable(send, letter);
     const { dead } = found.queue.contents;
     if (!isDryRun && !(await dead.sendAgain(found.entry.mark, letter.facts.priority))) return undefined;
     if (!isDryRun) this.#options.gone.add(ref);
     const { metadata } = letter.object;
-    return { ...letter.object, metadata: { ...metadata, labels: { ...metadata.labels, send: 'again' } } };
+    return { ...letter.object, metadata: { ...metadata, labels: { ...metadata.labels, send } } };
   }
 
   async #show({ queue, entry }: FoundEntry): Promise<FoundDeadLetter> {
@@ -80,11 +81,11 @@ export class DeadLetters implements ServedResource<DeadLetter> {
 }
 
 /**
- * The only allowed change of a DeadLetter is the label `send=again`, which sends the message again. Throws `Invalid`
- * for any other patch, and, with advice, if the message is unreadable, has expired or belongs to a Workflow.
+ * The only allowed change of a DeadLetter is the label `send`, which sends the message again. Throws `Invalid` for any
+ * other patch, and, with advice, if the message is unreadable, has expired, belongs to a Workflow or has run errbacks.
  */
-function requireSendAgain(change: unknown, { object, facts }: FoundDeadLetter): void {
-  if (!isSendAgain(change)) {
+function requireSendable(send: string, { object, facts }: FoundDeadLetter): void {
+  if (!['again', 'force'].includes(send)) {
     const command = `kubectl label deadletter ${object.metadata.name} send=again`;
     throw new ApiFailure('Invalid', `a dead letter cannot be changed, only sent again: ${command}`);
   }
@@ -111,12 +112,17 @@ function requireSendAgain(change: unknown, { object, facts }: FoundDeadLetter): 
     const why = `the task expired at ${facts.expires}, so no worker would run it`;
     throw new ApiFailure('Invalid', `${why}: send a new task, and delete this dead letter`);
   }
+  if (object.hasRunErrbacks === true && send !== 'force') {
+    const why = 'the errbacks of this task have run, and a success now would also run what follows it';
+    throw new ApiFailure('Invalid', `${why}: if both may happen, use dead send --force, or the label send=force`);
+  }
 }
 
-/** Whether a merge patch sets the label `send` to `again`, and nothing else. */
-function isSendAgain(change: unknown): boolean {
+/** The label `send` of a merge patch. Empty unless the patch sets only that. */
+function sendLabelIn(change: unknown): string {
   const { metadata, ...others } = fieldsOf(change);
   const { labels, ...otherMetadata } = fieldsOf(metadata);
   const { send, ...otherLabels } = fieldsOf(labels);
-  return send === 'again' && [others, otherMetadata, otherLabels].every((each) => Object.keys(each).length === 0);
+  const setsOnlyIt = [others, otherMetadata, otherLabels].every((each) => Object.keys(each).length === 0);
+  return setsOnlyIt && typeof send === 'string' ? send : '';
 }

@@ -18,6 +18,8 @@ export interface PoolReleaseRecord {
   readonly running: readonly string[];
   /** The tasks that the verdict on `release` names. */
   readonly failingTasks: readonly string[];
+  /** The tasks that have worked on `release`, and so get no verdict. */
+  readonly workingTasks: readonly string[];
   /** Whether status has no room for further failing tasks. */
   readonly namesOnlySome: boolean;
   /** `deadLetters.maxKept`, by queue. */
@@ -33,7 +35,7 @@ export interface BrokerRecords extends Pick<Broker, 'cordon' | 'uncordon' | 'set
   /** Records when Kubernetes kills a terminating pod. Absent if no worker reads that. */
   readonly recordKillTime?: (podUid: string, atMs: number) => Promise<void>;
   /** `FailedCalls.review` for a pool, named `<namespace>:<name>`. Absent if no worker keeps failed calls. */
-  readonly reviewFailedCalls?: (pool: string, record: PoolReleaseRecord) => Promise<boolean>;
+  readonly reviewFailedCalls?: (pool: string, record: PoolReleaseRecord) => Promise<void>;
   /** The ids of the tasks that workers of this pod have claimed, at most 1,000. */
   heldIds(podUid: string): Promise<readonly string[]>;
   /** The text of the message with this id, if a worker of this pod has claimed it. */

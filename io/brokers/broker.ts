@@ -33,6 +33,8 @@ export interface DeadLetter {
   readonly text: string;
   /** If true, the dead letter is stored only if its queue has `keptFailures`. */
   readonly needsKeepFailed?: boolean;
+  /** Whether the failure of the task has started errbacks. */
+  readonly hasRunErrbacks?: boolean;
 }
 
 /**

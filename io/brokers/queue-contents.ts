@@ -76,6 +76,8 @@ export interface DeadLetterEntries extends QueueEntries {
    * whether the dead letter was still there.
    */
   sendAgain(mark: string, priority: number): Promise<boolean>;
+  /** How many failed calls `failed-calls.lua` has had no room for. The count ends a day after the last. */
+  countNotKept(): Promise<number>;
   /** Deletes the dead letters that exceed the retention, and resolves to their number. */
   dropOld(retention: DeadLetterRetention): Promise<number>;
 }

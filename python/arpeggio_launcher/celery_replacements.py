@@ -141,7 +141,6 @@ class Replacements:
             'celery.worker.consumer:Consumer.create_task_handler(self, promise)',
             rabbit.intake.park_before_celery if rabbit else None,
             parts.screening.screen_messages,
-            parts.failing_release.hold_messages,
             restore_task_names,
         )
         # Makes an unreadable message a dead letter.

@@ -109,10 +109,6 @@ HEALTH_REPORT_LIMITS = {
     "retriedCalls": 500,
     "skippedCalls": 50,
 }
-TASK_TRACKING = {
-    "workingLead": 4,
-    "maxTasks": 10000,
-}
 KEY_OVERHEAD_BYTES = 100
 FULL_REDIS_PATTERN = "OOM command not allowed|command not allowed when used memory|command not allowed under OOM prevention|DB capacity quota exceeded|Out of memory"
 TEMPORARY_REFUSAL_PATTERN = "\\b(?:NOREPLICAS|MISCONF|BUSY|LOADING|READONLY|MASTERDOWN|UNBLOCKED|TRYAGAIN|CLUSTERDOWN)\\b|is loading the dataset|read ?only (?:replica|slave)|Link with MASTER is down|during rehashing of slot|The cluster is down|Hash slot not served"
@@ -511,13 +507,15 @@ if string.find(reply.err, wording, 1, true) then return true end
 end
 return false
 end
+local function readMemory()
+local info = redis.pcall('INFO', 'memory')
+local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
+return bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal'), bytes('maxmemory')
+end
 local function useReserve(key, fraction)
 if not isRedisFull(key) then return true end
 requireMemory(key)
-local info = redis.pcall('INFO', 'memory')
-local function bytes(field) return type(info) == 'string' and tonumber(string.match(info, '\n' .. field .. ':(%d+)')) or 0 end
-local limit = bytes('maxmemory')
-local used = bytes('used_memory') - bytes('mem_not_counted_for_evict') - bytes('mem_clients_normal')
+local used, limit = readMemory()
 if limit == 0 or used > limit + math.min(limit / 10, 64 * 1024 * 1024) * (fraction or 1) then return false end
 allowBoundedWrites(key)
 return true
@@ -3347,164 +3345,130 @@ local time = redis.call('TIME')
 return time[1] * 1000 + math.floor(time[2] / 1000) - offsetMs
 """
 FAILED_CALLS_LUA = r"""
+""" + _IO_REDIS_RESERVE_LUA + r"""local MAX_SHARE, MAX_BYTES = 0.05, 32 * 1024 * 1024
+local MAX_USED_SHARE = 0.75
+local MAX_TRIALS, RETENTION_MS = 200, 86400000
 local prefix, key = ARGV[1], ARGV[1] .. 'arp:failing:' .. ARGV[2]
-local poolText = redis.call('HGET', key, 'pool')
-if not poolText and ARGV[3] ~= 'review' then return 0 end
-""" + _IO_REDIS_RESERVE_LUA + _IO_BROKERS_REDIS_SCHEDULE_FUNCTIONS_LUA + r"""local MIN_FAILURES, FAILURES_FOR_VERDICT, VERDICT_MS = 5, 20, 60000
-local MAX_PENDING_BYTES, MAX_TRIALS, RETENTION_MS = 1024 * 1024, 200, 86400000
-local OPERATOR_AWAY_MS, MAX_LATE_BYTES = 45000, 16 * 1024 * 1024
-local HOLD_MS = 3600000
-local MIN_PROBE_INTERVAL_MS = 60000
-local STORE_MS = 30000
-local pool = cjson.decode(ARGV[3] == 'review' and ARGV[4] or poolText)
-local isOperatorAway = redis.call('PTTL', key) < RETENTION_MS - OPERATOR_AWAY_MS
+local recordKey, sizesKey = key .. ':release', prefix .. 'arp:dead:$sizes'
+local pool = cjson.decode(ARGV[3] == 'review' and ARGV[4] or redis.call('GET', recordKey) or '{"otherPods":{},"maxKept":{}}')
 local function nameOf(trial) return trial.release .. ':' .. trial.queue .. ':' .. trial.task end
 local function pendingKey(trial) return key .. ':pending:' .. nameOf(trial) end
-local function heldKey(trial) return key .. ':held:' .. nameOf(trial) end
-local function deadKey(trial) return prefix .. 'arp:dead:' .. trial.queue end
-local function excessKey(trial) return deadKey(trial) .. '$excess' end
-local function maxKept(trial) return pool.maxKept[trial.queue] or 10000 end
-local function roomFor(trial) return maxKept(trial) - redis.call('LLEN', deadKey(trial)) end
-local function save(trial) redis.call('HSET', key, nameOf(trial), cjson.encode(trial)) end
+local function deadKey(queue) return prefix .. 'arp:dead:' .. queue end
+local function roomIn(queue) return (pool.maxKept[queue] or 10000) - redis.call('LLEN', deadKey(queue)) end
+local function save(trial)
+redis.call('HSET', key, nameOf(trial), cjson.encode(trial))
+redis.call('PEXPIRE', key, RETENTION_MS)
+end
+local function isAmong(names, task)
+for _, name in ipairs(names) do
+if name == task or (#name >= 200 and string.sub(task, 1, #name) == name) then return true end
+end
+return false
+end
+local function sizesOf(list)
+local bytes, largest = string.match(redis.call('HGET', sizesKey, list) or '0 0', '(%d+) (%d+)')
+bytes = math.min(bytes, largest * redis.call('LLEN', list))
+return bytes, bytes > 0 and tonumber(largest) or 0
+end
+local function push(list, letter)
+local bytes, largest = sizesOf(list)
+redis.call('LPUSH', list, letter)
+redis.call('HSET', sizesKey, list, string.format('%d %d', bytes + #letter, math.max(largest, #letter)))
+redis.call('EXPIRE', sizesKey, 7776000)
+end
+local function spareBytes()
+if isRedisFull(key) then return 0 end
+local used, limit = readMemory()
+local spare = limit > 0 and math.min(limit * MAX_SHARE, MAX_BYTES) or MAX_BYTES
+for _, list in ipairs(redis.call('HKEYS', sizesKey)) do
+local bytes = sizesOf(list)
+if bytes == 0 then redis.call('HDEL', sizesKey, list) end
+spare = spare - bytes
+end
+return limit > 0 and math.min(spare, limit * MAX_USED_SHARE - used) or spare
+end
+local function countNotKept(queue, count)
+if count == 0 then return end
+redis.call('INCRBY', deadKey(queue) .. '$notKept', count)
+redis.call('PEXPIRE', deadKey(queue) .. '$notKept', RETENTION_MS)
+end
 local function trialOf(pod, queue, task)
-local trial = {release = pool.otherPods[pod] or pool.release, queue = queue, task = task, failures = 0, bytes = 0}
+if not pool.release then return nil end
+local trial = {release = pool.otherPods[pod] or pool.release, queue = queue, task = task}
 local text = redis.call('HGET', key, nameOf(trial))
-return text and cjson.decode(text) or trial
+trial = text and cjson.decode(text) or trial
+local isOpen = pool.isJudged and trial.release == pool.release and not isAmong(pool.workingTasks, task)
+return (trial.isFailing or isOpen and (text or redis.call('HLEN', key) < MAX_TRIALS)) and trial or nil
 end
-local function allowExcess(trial)
-local excess = math.min(-roomFor(trial), 10000)
-if excess <= 0 then return end
-redis.call('SET', excessKey(trial), excess, 'EX', 7776000)
-redis.call('LTRIM', deadKey(trial), 0, maxKept(trial) + excess - 1)
-end
-local function keepPending(trial, letter, isKeptAnyway)
-trial.failures = trial.failures + 1
-if trial.failures == FAILURES_FOR_VERDICT then trial.verdictByMs = now + VERDICT_MS end
-if isKeptAnyway then
-local limit = maxKept(trial) + (redis.call('GET', excessKey(trial)) or 0)
-letter = redis.call('LPUSH', deadKey(trial), letter) > limit and redis.call('RPOP', deadKey(trial))
-end
-local isLate = isOperatorAway or now < (trial.lateUntilMs or 0)
-if letter and (trial.bytes < (isLate and MAX_LATE_BYTES or MAX_PENDING_BYTES) or now < (trial.verdictByMs or math.huge)) then
-trial.bytes = trial.bytes + #letter
-redis.call('LPUSH', pendingKey(trial), letter)
-redis.call('PEXPIRE', pendingKey(trial), RETENTION_MS)
+local function keepPending(trial, letter, spare)
+local list = pendingKey(trial)
+if sizesOf(list) + 2 * #letter <= spare and redis.call('LLEN', list) < roomIn(trial.queue) then
+push(list, letter)
+redis.call('PEXPIRE', list, RETENTION_MS)
+else
+trial.notKept = (trial.notKept or 0) + 1
 end
 save(trial)
 end
 local operations = {}
 function operations.keep()
-local trial, hasWorked, isAlwaysKept = trialOf(ARGV[4], ARGV[5], ARGV[6]), ARGV[7] == '1', ARGV[8] == '1'
-local failsInOthers = trial.failures >= MIN_FAILURES and now < (trial.failedAtMs or 0) + VERDICT_MS
-local mayGetVerdict = pool.isJudged and trial.release == pool.release and (not hasWorked or failsInOthers)
-if not (trial.isFailing or mayGetVerdict) then return 0 end
-if not trial.isFailing and trial.failures == 0 and redis.call('HLEN', key) > MAX_TRIALS then return 0 end
-useReserve(key)
-local letter = '{"release":' .. cjson.encode(trial.release) .. ',' .. string.sub(ARGV[9], 2)
-if trial.isFailing then
-redis.call('LPUSH', deadKey(trial), letter)
-allowExcess(trial)
+local queue, isUnknown, letter = ARGV[5], ARGV[7] == '1', ARGV[8]
+local trial = trialOf(ARGV[4], queue, ARGV[6])
+if not (trial or isUnknown) then return 0 end
+if trial then letter = '{"release":' .. cjson.encode(trial.release) .. ',' .. string.sub(letter, 2) end
+local askedFor = tonumber(redis.call('HGET', prefix .. 'arp:traffic' .. ':failed', queue))
+if askedFor then
+if isRedisFull(key) then return 0 end
+if redis.call('LPUSH', deadKey(queue), letter) > askedFor then redis.call('RPOP', deadKey(queue)) end
+return 1
+end
+local spare = spareBytes()
+allowBoundedWrites(key)
+if not (isUnknown or trial.isFailing) then
+keepPending(trial, letter, spare)
+elseif #letter <= spare and roomIn(queue) > 0 then
+push(deadKey(queue), letter)
 else
-if not hasWorked then trial.failedAtMs = now end
-keepPending(trial, letter, isAlwaysKept or redis.call('HEXISTS', rules .. ':failed', trial.queue) == 1)
+countNotKept(queue, 1)
 end
 return 1
 end
-local function admitProbe(trial)
-if now < (trial.probeAtMs or 0) then return false end
-local isFirst = not trial.fullSinceMs
-trial.fullSinceMs = trial.fullSinceMs or now
-trial.probeAtMs = now + math.min(math.max((now - trial.fullSinceMs) / 4, MIN_PROBE_INTERVAL_MS), HOLD_MS)
-save(trial)
-return not isFirst
-end
-local function waitMsOf(trial, hasWorked)
-if trial.isFailing then return roomFor(trial) > 0 and 0 or admitProbe(trial) and -1 or HOLD_MS end
-if hasWorked or isKeyed(trial.queue) then return 0 end
-local isFull = trial.bytes >= MAX_PENDING_BYTES or redis.call('LLEN', pendingKey(trial)) >= roomFor(trial)
-return isFull and math.max(0, math.ceil((trial.verdictByMs or 0) - now)) or 0
-end
-function operations.admit()
-allowBoundedWrites(key)
-local trial = trialOf(ARGV[4], ARGV[5], ARGV[6])
-local waitMs = waitMsOf(trial, ARGV[7] == '1')
-if waitMs > 0 then
-redis.call('ZREMRANGEBYSCORE', heldKey(trial), '-inf', roundedUp(now - 2 * HOLD_MS))
-redis.call('ZADD', heldKey(trial), string.format('%.3f', now), ARGV[8])
-redis.call('PEXPIRE', heldKey(trial), 2 * HOLD_MS)
-end
-return waitMs
-end
-local function wake(trial, count)
-local woken, _, due = 0, keysOf(trial.queue)
-local held = redis.call('ZRANGE', heldKey(trial), 0, 200 - 1, 'WITHSCORES')
-for i = 1, #held, 2 do
-if woken >= count then break end
-local before = woken
-for _, name in ipairs(named(cjson.encode(held[i]))) do
-local entryId, queue = parseName(name)
-if queue == trial.queue then woken = woken + redis.call('ZADD', due, 'XX', 'CH', held[i + 1], entryId) end
-end
-if woken > before or now > held[i + 1] + STORE_MS then redis.call('ZREM', heldKey(trial), held[i]) end
-end
-if woken > 0 then updateFirstDue(trial.queue) end
-return woken
-end
 local function applyVerdict(trial)
-local isFailing = pool.namesOnlySome and trial.failures >= MIN_FAILURES
-for _, name in ipairs(pool.failingTasks) do
-isFailing = isFailing or name == trial.task or (#name >= 200 and string.sub(trial.task, 1, #name) == name)
+local list = pendingKey(trial)
+local isFailing = pool.namesOnlySome or isAmong(pool.failingTasks, trial.task)
+if isFailing == (trial.isFailing or false) then return end
+for _ = 1, isFailing and math.min(roomIn(trial.queue), redis.call('LLEN', list)) or 0 do
+push(deadKey(trial.queue), redis.call('LINDEX', list, -1))
+redis.call('RPOP', list)
 end
-if isFailing == (trial.isFailing or false) then return trial end
-if isFailing then
-trial.isFailing = true
-while redis.call('RPOPLPUSH', pendingKey(trial), deadKey(trial)) do end
-allowExcess(trial)
-else
-trial = {release = trial.release, queue = trial.queue, task = trial.task, failures = 0, bytes = 0}
-end
+countNotKept(trial.queue, (trial.notKept or 0) + redis.call('LLEN', list))
+redis.call('DEL', list)
+trial.isFailing, trial.notKept = isFailing, nil
 save(trial)
-return trial
-end
-local function countToWake(trial)
-if not trial.isFailing then return now < (trial.verdictByMs or 0) and 0 or math.huge end
-return math.max(roomFor(trial), now >= (trial.probeAtMs or math.huge) and 1 or 0)
 end
 function operations.review()
 allowBoundedWrites(key)
-if not pool.isJudged and redis.call('HLEN', key) <= 1 then
-redis.call('DEL', key)
-return 0
-end
-redis.call('HSET', key, 'pool', ARGV[4])
+local fields = redis.call('HGETALL', key)
+if not pool.isJudged and #fields == 0 then return redis.call('DEL', recordKey) end
+redis.call('SET', recordKey, ARGV[4], 'PX', RETENTION_MS)
 redis.call('PEXPIRE', key, RETENTION_MS)
-local running, fields, reply = {}, redis.call('HGETALL', key), 0
-for _, release in ipairs(pool.running) do running[release] = true end
 for i = 1, #fields, 2 do
-local trial = fields[i] ~= 'pool' and cjson.decode(fields[i + 1])
-if trial then
-if isOperatorAway then
-trial.lateUntilMs = now + VERDICT_MS
-save(trial)
-end
-if trial.release == pool.release then trial = applyVerdict(trial) end
-local count = running[trial.release] and countToWake(trial) or math.huge
-if wake(trial, count) > 0 and count == math.huge then return 2 end
-if redis.call('EXISTS', heldKey(trial)) == 1 then
-reply = 1
-elseif not running[trial.release] and trial.release ~= pool.release then
+local trial = cjson.decode(fields[i + 1])
+local isCurrent = trial.release == pool.release
+if isCurrent and not isAmong(pool.workingTasks, trial.task) then
+applyVerdict(trial)
+elseif isCurrent or not isAmong(pool.running, trial.release) then
 redis.call('DEL', pendingKey(trial))
 redis.call('HDEL', key, fields[i])
 end
 end
-end
-return reply
+return 1
 end
 return operations[ARGV[3]]()
 """
 REPORT_HEALTH_LUA = r"""
 """ + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local MIN_STREAK, PAUSE_MS = 3, 1000
-local FAILURES_FOR_VERDICT, VERDICT_PAUSE_MS = {[5] = true, [15] = true}, 15000
+local VERDICT_PAUSE_MS = 15000
 local FIRST_PERIOD_MS, GROWTH, MAX_PERIOD_MS = 15000, 8, 8 * 3600000
 local MAX_SILENCE_MS = 55000
 local YIELD_MS = 4000
@@ -3539,10 +3503,10 @@ local threshold = read(thresholdKey(task, errorType))
 if (threshold.untilMs or 0) < nowMs then threshold.streak = MIN_STREAK end
 return threshold
 end
-local function recordRecovery(task, outcomes, beganMs)
+local function recordRecovery(task, outcomes, beganMs, wasEjected)
 local threshold, wanted = thresholdOf(task, outcomes.errorType), 2 * outcomes.streak + 2
 if 2 * wanted > threshold.streak then threshold.untilMs = nowMs + RECENT_MS end
-if wanted > threshold.streak then threshold.streak = threshold.streak + 1 end
+if wanted > threshold.streak then threshold.streak = wasEjected and wanted or threshold.streak + 1 end
 local pausedUntilMs = outcomes.pausedStreak and ejection.pausedUntilMs
 if pausedUntilMs and outcomes.failedMs < pausedUntilMs and beganMs >= pausedUntilMs then
 threshold.streak = math.max(threshold.streak, 4 * outcomes.pausedStreak)
@@ -3555,7 +3519,7 @@ local isEjectedTask = ejection.level and ejection.task == task
 local isSuspected = isEjectedTask and isOpen(ejection)
 if isSuspected and (isOut(ejection) or nowMs - ageMs < ejection.atMs) then return end
 local outcomes = read(outcomesKey(worker.pod, task))
-if outcomes.streak and not isSuspected then recordRecovery(task, outcomes, nowMs - ageMs) end
+if outcomes.streak and not (isSuspected and isConfirmed()) then recordRecovery(task, outcomes, nowMs - ageMs, isSuspected) end
 write(outcomesKey(worker.pod, task), {succeededMs = nowMs}, RECENT_MS)
 if outcomes.pausedStreak then ejection.pausedUntilMs = nil end
 if isEjectedTask then ejection.state, ejection.level, ejection.hasRestarted = 'Readmitted', nil, nil end
@@ -3632,7 +3596,8 @@ eject(failure, outcomes)
 end
 end
 local function pauseForVerdict(outcomes)
-if outcomes.succeededMs or isOpen(ejection) or not FAILURES_FOR_VERDICT[outcomes.streak] then return end
+if outcomes.streak ~= 5 and outcomes.streak ~= 15 then return end
+if outcomes.succeededMs or isOpen(ejection) then return end
 ejection.pausedUntilMs = nowMs + VERDICT_PAUSE_MS
 save()
 end

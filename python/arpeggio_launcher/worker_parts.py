@@ -25,7 +25,6 @@ from .consuming.in_flight_record import InFlightRecord
 from .consuming.instructions import Instructions
 from .consuming.intake import Intake
 from .dead_letters.failed_messages import FailedMessages
-from .dead_letters.failing_release import FailingRelease
 from .endings.conclusion import Conclusion
 from .endings.final_hooks import FinalHooks
 from .endings.request_hook import RequestHook
@@ -100,8 +99,7 @@ class WorkerParts:
         self.entries = (
             EntriesOnRabbit(pod.queues) if servers.is_rabbitmq else EntriesOnRedis(pod.queues, in_flight.prefix)
         )
-        self.failing_release = FailingRelease(pod, in_flight, self.schedule, self.entries)
-        self.failed_messages = FailedMessages(in_flight, self.failing_release)
+        self.failed_messages = FailedMessages(pod, in_flight)
         self.sending = RetryingPublisher(in_flight, servers.broker_url, pod.options.get('leaveSeconds'))
         self.prepared = PreparedSending(
             self.sending, None if servers.is_rabbitmq else in_flight.client, self.canvas_steps

@@ -52,9 +52,6 @@ class NoInFlightRecord:
     def expect_settlement(self, *_: object, **__: object) -> None:
         pass
 
-    def on_success(self, task: str) -> None:
-        pass
-
     def keep(self, request: Request, ending: Ending) -> None:
         """Saves the full traceback. A pool's attempt events have only its end."""
         request.arpeggio_traceback = ending.info and ending.info.traceback

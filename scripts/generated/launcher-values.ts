@@ -4,7 +4,6 @@ import { outlineLimits } from '#core/attempts/jobs/canvas-links.ts';
 import { clockLimits } from '#core/base/cluster-time.ts';
 import { eventTtlMs, eventLimits, eventTimes, interruptedError, replacesHeader } from '#core/attempts/attempt-event.ts';
 import { healthReportLimits } from '#core/attempts/ejection.ts';
-import { taskTracking } from '#core/execution/failed-dead-letter.ts';
 import { openPartsKey, partRanSuffix } from '#core/attempts/open-parts.ts';
 import { addedField, clearedField, followsHeader } from '#core/celery/headers/continuation-placeholders.ts';
 import { awsDomains, defaultAwsDomain } from '#core/connection/aws-hosts.ts';
@@ -124,7 +123,6 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   Limits: {
     LEASE_MS,
     HEALTH_REPORT_LIMITS: healthReportLimits,
-    TASK_TRACKING: taskTracking,
     KEY_OVERHEAD_BYTES,
     FULL_REDIS_PATTERN,
     TEMPORARY_REFUSAL_PATTERN,

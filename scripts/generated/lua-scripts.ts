@@ -24,6 +24,8 @@ import { failedReason } from '#core/execution/failed-dead-letter.ts';
 import { markLength } from '#core/queue-contents/entry-name.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#core/queue-contents/list-entry.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
+import { failuresPerDoubt, minFailures } from '#core/release-health/task-outcome.ts';
+import { failureLimits } from '#core/resources/worker-pool/release-health.ts';
 import { contextHeaders, ignoredHeaders, nestingHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { EMPTY_KEYED_POLL_MS } from '#core/traffic/key-rules.ts';
 import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
@@ -87,6 +89,7 @@ const ofClients: Readonly<Record<string, string>> = {
 const ofTypeScript: Readonly<Record<string, string>> = {
   finishEventChunk: 'io/attempts/finish-chunk.lua',
   takeEventChunk: 'io/attempts/take-chunk.lua',
+  wakeHeldCalls: 'io/brokers/failing-releases/wake-held-calls.lua',
   countKeys: 'io/brokers/keyed-queues/count-keys.lua',
   countParked: 'io/brokers/keyed-queues/count-parked.lua',
   findCycles: 'io/brokers/keyed-queues/find-cycles.lua',
@@ -273,6 +276,8 @@ const constants: Readonly<Record<string, number | string>> = {
   // Sizes and limits
   ADMISSION_SHARE,
   DEAD_LETTER_BATCH_SIZE,
+  FAILURES_FOR_VERDICT: minFailures,
+  FAILURES_IN_DOUBT: failuresPerDoubt,
   FETCHED_BYTES: limits.fetchedBytes,
   HEAD_BYTES,
   IN_FLIGHT_BYTES_PER_CALL: limits.inFlightBytesPerCall,
@@ -288,6 +293,7 @@ const constants: Readonly<Record<string, number | string>> = {
   MAX_RECORD_BYTES: limits.liveWorkerDrivenBytes,
   MAX_SAMPLED_BYTES: sampleLimits.bytes,
   MAX_SAMPLED_MESSAGES: sampleLimits.messages,
+  MAX_TASK_CHARACTERS: failureLimits.characters,
   MAX_WAKE_LIST_LENGTH,
   MESSAGE_BATCH_SIZE,
   SENTINEL_BYTES: sentinelBatch.length,

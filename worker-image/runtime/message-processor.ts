@@ -125,10 +125,7 @@ export class MessageProcessor {
     // Duplicate, expired and revoked calls take no time, and would make the tasks that the pool is scaled for look quick.
     const meter = received.todo === 'End' ? undefined : runs.tally.work;
     meter?.began(ports.nowMs());
-    const work =
-      this.#handleIfRedelivered(delivery, received) ??
-      this.#handleIfUnadmitted(delivery, received) ??
-      this.#handle(delivery, received);
+    const work = this.#handleIfRedelivered(delivery, received) ?? this.#handle(delivery, received);
     void this.#occupySlot(delivery, work, meter);
   }
 
@@ -224,21 +221,6 @@ export class MessageProcessor {
     ports.log.info({ task: message.task, taskId: message.id }, 'dropped a redelivered step that has already ended');
     if (isAwaited(message)) await reportPrimaryEnd({ message, outcome: revoked, ended: undefined }, ports);
     await this.#settler.settle({ publications: [], results: [], deadLetters: [], tag: delivery.tag });
-  }
-
-  /** Undefined unless the call may have to wait for a release that works. */
-  #handleIfUnadmitted(delivery: Delivery, received: ReadyMessage): Promise<void> | undefined {
-    const mayFail = received.todo === 'Run' || (received.todo === 'End' && received.outcome.kind === 'NotRegistered');
-    if (!mayFail || this.#failingRelease?.needsAdmission(delivery, received.message) !== true) return undefined;
-    return this.#handleUnlessHeld(delivery, received);
-  }
-
-  async #handleUnlessHeld(delivery: Delivery, received: Exclude<ReadyMessage, { todo: 'Bury' }>): Promise<void> {
-    const { message } = received;
-    const verdict = await this.#failingRelease?.hold(delivery, message);
-    if (verdict === 'Stored' || this.#isAborted) return;
-    const isRevoked = verdict === 'Revoked' || this.#options.isRevoked(message.id);
-    await this.#handle(delivery, isRevoked ? { todo: 'End', message, outcome: revoked } : received);
   }
 
   async #handle(delivery: Delivery, received: ReadyMessage): Promise<void> {

@@ -77,7 +77,7 @@ export interface EjectionPorts {
 }
 
 export interface FailedCallPorts {
-  readonly failedCalls: Pick<FailedCalls, 'keep' | 'admit'>;
+  readonly failedCalls: Pick<FailedCalls, 'keep'>;
   readonly podUid: string;
 }
 

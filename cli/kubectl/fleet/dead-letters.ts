@@ -141,12 +141,12 @@ async function selectDeadLetters(call: Invocation, names: readonly string[]): Pr
   return letters.map(({ metadata, queue }) => ({ namespace, name: metadata.name, queue }));
 }
 
-async function resend({ cluster }: Invocation, letter: Named): Promise<void> {
-  await cluster.client.call({
+async function resend(call: Invocation, letter: Named): Promise<void> {
+  await call.cluster.client.call({
     method: 'PATCH',
     path: objectPath(dataResources.deadLetters, letter),
     contentType: 'application/merge-patch+json',
-    body: JSON.stringify({ metadata: { labels: { send: 'again' } } }),
+    body: JSON.stringify({ metadata: { labels: { send: isSet(call, 'force') ? 'force' : 'again' } } }),
   });
 }
 

@@ -52,6 +52,7 @@ export const fleetCommands: readonly Subcommand[] = [
       ['--reason <word>', 'only dead letters with this reason, such as Failed or Poison'],
       ['--release <id>', 'only the calls that this release of a pool has failed'],
       ['--all', 'send or drop all dead letters in the namespace'],
+      ['--force', 'also send the calls whose errbacks have run'],
       outputFlag,
     ],
     load: async () => (await import('./dead-letters.ts')).handleDeadLetters,

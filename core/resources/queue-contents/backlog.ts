@@ -40,6 +40,14 @@ export const backlogSchema = z
       .exactOptional(),
     ...keyedFields,
     dead: z.int().min(0).describe('The number of dead letters.'),
+    notKept: z
+      .int()
+      .min(1)
+      .describe(
+        'How many calls of a failing release or of unknown tasks did not become dead letters, for lack of room. ' +
+          'Absent when Backlogs are listed, and a day after the last such call.',
+      )
+      .exactOptional(),
     acceptsCanvases: z
       .boolean()
       .describe(
@@ -63,7 +71,7 @@ export const backlogSchema = z
   );
 
 export const keyBacklogSchema = backlogSchema
-  .omit({ tasks: true, counted: true, acceptsCanvases: true, deadWorkers: true, stray: true })
+  .omit({ tasks: true, counted: true, notKept: true, acceptsCanvases: true, deadWorkers: true, stray: true })
   .describe(
     'The current message counts of the TaskQueue with the same name, and its busiest keys. A key is the value, ' +
       'such as a tenant, by which spec.perKey groups tasks. Keys are task arguments, so reading a KeyBacklog ' +

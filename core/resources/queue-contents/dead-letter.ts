@@ -32,6 +32,10 @@ export const deadLetterSchema = z
     ),
     release: text('The id of the release that failed the task before the task had worked on it.').exactOptional(),
     message: text('Why the message was dead-lettered, in a sentence.'),
+    hasRunErrbacks: z
+      .boolean()
+      .describe('True if the failure has started errbacks. Only the label send=force sends such a message again.')
+      .exactOptional(),
     count: z
       .int()
       .min(1)

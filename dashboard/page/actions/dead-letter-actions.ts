@@ -10,22 +10,27 @@ export type DeadLetterObject = DeadLetterFields & {
   readonly metadata: { readonly name: string; readonly namespace: string };
 };
 
+const errbacksNote = 'Its errbacks have run. If it succeeds now, what follows it runs too.';
+
 /** The actions that resend and drop one dead letter. */
 export function deadLetterActions({
   metadata,
   queue,
   task,
   taskId,
+  hasRunErrbacks,
 }: DeadLetterObject): readonly [send: Action, drop: Action] {
   const { namespace, name } = metadata;
   const path = dataPath('deadletters', namespace, name);
   const subject = task === '' ? `the message ${name}` : `${task} ${taskId}`;
+  const send = hasRunErrbacks === true ? 'force' : 'again';
   return [
     {
       label: 'Send again',
-      command: `kubectl label deadletter ${name} -n ${namespace} send=again`,
+      ...(send === 'force' && { question: `Send ${subject} again?`, note: errbacksNote, isDangerous: true }),
+      command: `kubectl label deadletter ${name} -n ${namespace} send=${send}`,
       run: async () => {
-        await patch(path, { metadata: { labels: { send: 'again' } } });
+        await patch(path, { metadata: { labels: { send } } });
         return `Sent ${subject} to ${namespace}/${queue} again.`;
       },
     },
@@ -57,9 +62,11 @@ export function bulkDeadLetterActions(
   const subject = `${count} dead letters of ${queues}`;
   const shares = truncateList(byQueue.map(([queue, { length }]) => `${formatCount(length)} of ${queue}`)).join(', ');
   const note = byQueue.length === 1 ? '' : `These are ${shares}. `;
+  // Without the field a letter is not forced, so the data API refuses one whose errbacks have run.
+  const unforced = letters.map((letter) => ({ ...letter, hasRunErrbacks: false }));
   const runnerFor = (which: 0 | 1, outcome: string) =>
     createBulkRunner(
-      letters.map((letter) => ({ name: letter.metadata.name, run: deadLetterActions(letter)[which].run })),
+      unforced.map((letter) => ({ name: letter.metadata.name, run: deadLetterActions(letter)[which].run })),
       outcome,
     );
   return [

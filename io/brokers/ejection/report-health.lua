@@ -9,9 +9,9 @@
 
 -- This many failures in a row pause a pod, and as many more eject it. The pause outlasts a rate limit per second.
 local MIN_STREAK, PAUSE_MS = 3, 1000
--- A pod whose first attempts of a task all fail pauses after this many, so that the operator can undo its release before
--- it has failed a whole backlog. `core/release-health/` needs the first number, or in doubt the second.
-local FAILURES_FOR_VERDICT, VERDICT_PAUSE_MS = {[5] = true, [15] = true}, 15000
+-- A pod whose first attempts of a task all fail pauses whenever its streak suffices for a verdict, so that the operator
+-- can undo its release before it has failed a whole backlog. The thresholds come from `core/release-health/`.
+local VERDICT_PAUSE_MS = 15000
 -- Each period ends with another failed task if the pod is still broken, so the periods grow quickly.
 local FIRST_PERIOD_MS, GROWTH, MAX_PERIOD_MS = 15000, 8, 8 * 3600000
 -- How long an unconfirmed ejection lasts without a success of a sibling. The pod takes tasks again within a minute.
@@ -73,11 +73,12 @@ end
 
 -- A streak that has ended by itself is normal for this task and error, so an ejection needs a much longer one. The
 -- threshold rises in steps of one, so that a single outage hardly changes it. An error that a pause has cured, such as
--- a rate limit, would cut its streak short each time, so it raises the threshold at once.
-local function recordRecovery(task, outcomes, beganMs)
+-- a rate limit, would cut its streak short each time, so it raises the threshold at once. So does a streak for which the
+-- pod was ejected in vain, such as one tenant's bad input.
+local function recordRecovery(task, outcomes, beganMs, wasEjected)
   local threshold, wanted = thresholdOf(task, outcomes.errorType), 2 * outcomes.streak + 2
   if 2 * wanted > threshold.streak then threshold.untilMs = nowMs + RECENT_MS end
-  if wanted > threshold.streak then threshold.streak = threshold.streak + 1 end
+  if wanted > threshold.streak then threshold.streak = wasEjected and wanted or threshold.streak + 1 end
   local pausedUntilMs = outcomes.pausedStreak and ejection.pausedUntilMs
   if pausedUntilMs and outcomes.failedMs < pausedUntilMs and beganMs >= pausedUntilMs then
     threshold.streak = math.max(threshold.streak, 4 * outcomes.pausedStreak)
@@ -92,7 +93,7 @@ local function recordSuccess(task, ageMs)
   -- An attempt that began before the ejection may have used the device before it broke.
   if isSuspected and (isOut(ejection) or nowMs - ageMs < ejection.atMs) then return end
   local outcomes = read(outcomesKey(worker.pod, task))
-  if outcomes.streak and not isSuspected then recordRecovery(task, outcomes, nowMs - ageMs) end
+  if outcomes.streak and not (isSuspected and isConfirmed()) then recordRecovery(task, outcomes, nowMs - ageMs, isSuspected) end
   write(outcomesKey(worker.pod, task), {succeededMs = nowMs}, RECENT_MS)
   if outcomes.pausedStreak then ejection.pausedUntilMs = nil end
   if isEjectedTask then ejection.state, ejection.level, ejection.hasRestarted = 'Readmitted', nil, nil end
@@ -186,7 +187,8 @@ local function pauseOrEject(failure, outcomes)
 end
 
 local function pauseForVerdict(outcomes)
-  if outcomes.succeededMs or isOpen(ejection) or not FAILURES_FOR_VERDICT[outcomes.streak] then return end
+  if outcomes.streak ~= FAILURES_FOR_VERDICT and outcomes.streak ~= FAILURES_IN_DOUBT then return end
+  if outcomes.succeededMs or isOpen(ejection) then return end
   ejection.pausedUntilMs = nowMs + VERDICT_PAUSE_MS
   save()
 end

@@ -80,8 +80,8 @@ export function withOnlyPublications(settlement: Settlement, wanted: ReadonlySet
   return { ...settlement, publications: settlement.publications.filter((each) => wanted.has(each)) };
 }
 
-export function encodeDeadLetter({ reason, message, text }: DeadLetter): string {
-  return JSON.stringify({ reason, message, at: new Date().toISOString(), text });
+export function encodeDeadLetter({ reason, message, hasRunErrbacks, text }: DeadLetter): string {
+  return JSON.stringify({ reason, message, at: new Date().toISOString(), hasRunErrbacks, text });
 }
 
 /**

@@ -116,7 +116,10 @@ export class ReleaseGuard {
     const { releaseHealth: health = current, recentFailures } = pool.status ?? {};
     const evidence = new ReleaseEvidence({ own: { pool: pool.metadata.name, health }, siblings: [] });
     const tracked = { health, evidence, recent: new RecentOutcomes(recentFailures) };
-    this.#deps.poolOutcomes.listen(keyOf(pool), (tasks) => this.#add(tracked, tasks));
+    this.#deps.poolOutcomes.listen(keyOf(pool), {
+      add: (tasks) => this.#add(tracked, tasks),
+      workingTasks: () => evidence.workingTasks(),
+    });
     return tracked;
   }
 

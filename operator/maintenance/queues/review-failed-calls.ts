@@ -1,5 +1,5 @@
 // Background job that passes the verdict on each pool's release to Redis. There it turns the calls that the release has
-// failed into dead letters, and ends the wait of further calls (`io/brokers/failing-releases/failed-calls.lua`).
+// failed into dead letters (`io/brokers/failing-releases/failed-calls.lua`).
 import { limits } from '#core/base/limits.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { failureLimits } from '#core/resources/worker-pool/release-health.ts';
@@ -16,7 +16,7 @@ import type { Job } from '../job.ts';
 /** An unchanged record is written again this often, because Redis may have lost it. */
 const rewriteMs = 30_000;
 
-export const reviewFailedCalls: Job = ({ reflectors, nowMs }) => ({
+export const reviewFailedCalls: Job = ({ reflectors, poolOutcomes, nowMs }) => ({
   onConnection: ({ connection: { ref, broker }, queues }) => {
     const review = broker.records.reviewFailedCalls;
     if (review === undefined) return undefined;
@@ -26,16 +26,15 @@ export const reviewFailedCalls: Job = ({ reflectors, nowMs }) => ({
       const before = settled;
       settled = new Map();
       for (const pool of reflectors.workerPools.group(ref.namespace)) {
-        const record = releaseRecordOf(pool, queues, reflectors);
+        const record = releaseRecordOf(pool, queues, reflectors, poolOutcomes.workingTasksOf(keyOf(pool)));
         if (record === undefined) continue;
         const { name } = pool.metadata;
         const text = JSON.stringify(record);
         const known = before.get(name);
         if (known?.text === text && nowMs() < known.untilMs) settled.set(name, known);
         else {
-          const hasHeldCalls = await review(`${ref.namespace}:${name}`, record);
-          if (!hasHeldCalls && record.failingTasks.length === 0)
-            settled.set(name, { text, untilMs: nowMs() + rewriteMs });
+          await review(`${ref.namespace}:${name}`, record);
+          settled.set(name, { text, untilMs: nowMs() + rewriteMs });
         }
       }
     };
@@ -49,6 +48,7 @@ function releaseRecordOf(
   pool: WorkerPool,
   queues: () => readonly TaskQueue[],
   reflectors: Reflectors,
+  workingTasks: readonly string[],
 ): PoolReleaseRecord | undefined {
   const deployment = reflectors.deployments.get(keyOf(pool));
   // Status may be written only after the first pod of a release has started.
@@ -67,6 +67,7 @@ function releaseRecordOf(
     otherPods: Object.fromEntries(others.map((pod) => [pod.metadata.uid ?? '', releaseOfPod(pod, deployment)])),
     running: [...new Set([releaseOfTemplate(deployment, deployment), ...running])],
     failingTasks: tasks.map(({ name }) => name),
+    workingTasks,
     namesOnlySome: tasks.length >= failureLimits.tasks,
     maxKept: Object.fromEntries(
       served.map((queue) => [wireNameOf(queue), queue.spec.deadLetters?.maxKept ?? limits.deadLetters]),

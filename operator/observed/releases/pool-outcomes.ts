@@ -10,8 +10,12 @@ export interface TaskOutcomes {
   readonly stored: readonly StoredCounts[] | undefined;
 }
 
-/** Returns whether the pool must be reconciled. */
-export type OutcomeListener = (tasks: readonly TaskOutcomes[]) => boolean;
+export interface OutcomeListener {
+  /** Returns whether the pool must be reconciled. */
+  readonly add: (tasks: readonly TaskOutcomes[]) => boolean;
+  /** The tasks that have worked on the pool's current release. */
+  readonly workingTasks: () => readonly string[];
+}
 
 export class PoolOutcomes {
   readonly #listeners = new Map<string, OutcomeListener>();
@@ -19,6 +23,10 @@ export class PoolOutcomes {
 
   listen(poolKey: string, listener: OutcomeListener): void {
     this.#listeners.set(poolKey, listener);
+  }
+
+  workingTasksOf(poolKey: string): readonly string[] {
+    return this.#listeners.get(poolKey)?.workingTasks() ?? [];
   }
 
   forget(poolKey: string): void {
@@ -39,7 +47,7 @@ export class PoolOutcomes {
       }),
     );
     for (const [key, ofPool] of Map.groupBy(tasks, (each) => each.key))
-      if (this.#listeners.get(key)?.(ofPool) === true) this.onChange(key);
+      if (this.#listeners.get(key)?.add(ofPool) === true) this.onChange(key);
   }
 }
 

@@ -26,7 +26,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.intake import Intake
 from ..consuming.running_tasks import is_batched
-from ..dead_letters.writer import keep_dead_letter, message_in
+from ..dead_letters.writer import encode_dead_letter, keep_dead_letter, message_in
 from ..endings.ending import Ending, brief
 from ..endings.request_hook import RequestHook
 from ..pod_status import log
@@ -196,4 +196,5 @@ class Admission:
     def _keep_dead_letter(self, request: Request, error: Exception) -> None:
         entry = self.in_flight.entry_of(self.intake.tag_of(request)).decode()
         if entry:
-            keep_dead_letter(self.in_flight, self.intake.queue_of(request), 'Poison', str(error), message_in(entry))
+            letter = encode_dead_letter('Poison', str(error), message_in(entry), request)
+            keep_dead_letter(self.in_flight, self.intake.queue_of(request), letter)

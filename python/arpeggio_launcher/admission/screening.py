@@ -24,7 +24,7 @@ from ..consuming.intake import is_shutting_down
 from ..consuming.message_origin import origin_of
 from ..consuming.record_entries import entry_of
 from ..dead_letters.faults import Fault, envelope_in, fault_in, fault_in_envelope
-from ..dead_letters.writer import keep_dead_letter, message_in
+from ..dead_letters.writer import encode_dead_letter, keep_dead_letter, message_in
 from ..pod_status import log
 from ..shared_with_operator import STEP_ID_HEADER
 from ..step_ids import step_header_of, step_of_client_id
@@ -91,7 +91,7 @@ class Screening:
         """Waits for Redis, without which no task can begin either. False if the worker shuts down before."""
         while True:
             try:
-                keep_dead_letter(self._in_flight, queue, fault.reason, fault.why, text)
+                keep_dead_letter(self._in_flight, queue, encode_dead_letter(fault.reason, fault.why, text))
                 break
             except REDIS_ERRORS as error:
                 log(f'an unreadable message from {queue} could not be stored as a dead letter; retrying: {error}')

@@ -111,8 +111,6 @@ class Conclusion:
             self._report_primary(request, ending)
             if ending.has_failed() and not is_merged(request):
                 self.failed_messages.keep(request, ending)
-            elif ending.state == 'Returned':
-                self.failed_messages.on_success(request.type)
             self._settle(request, ending)
         finally:
             unsettled_requests.discard(request)

@@ -37,14 +37,13 @@ class EntriesOnRedis:
         deliver(transport, message, queue)
 
     def entry_for(self, request: Request) -> Entry | None:
-        return self.entry_of_message(request.message, _owner_of(request), request.message.properties['delivery_tag'])
-
-    def entry_of_message(self, message: Message, task_id: str, copy: str) -> Entry | None:
+        message = request.message
         channel, queue = message.channel, self._delivering
         if queue not in self._queues or queue in channel._fanout_queues:
             return None
         name = channel._q_for_pri(queue, channel._get_message_priority(message._raw, reverse=False))
-        return Entry(queue, self._prefix + name, task_id, copy, message.delivery_tag, dumps(message._raw))
+        copy = message.properties['delivery_tag']
+        return Entry(queue, self._prefix + name, _owner_of(request), copy, message.delivery_tag, dumps(message._raw))
 
 
 class EntriesOnRabbit:
@@ -54,11 +53,10 @@ class EntriesOnRabbit:
     def entry_for(self, request: Request) -> Entry | None:
         # Two messages with one id and different etas are no copies: Celery runs both.
         copy = f'{request.id} {request.request_dict.get("retries") or 0} {request.request_dict.get("eta")}'
-        return self.entry_of_message(request.message, _owner_of(request), copy)
-
-    def entry_of_message(self, message: Message, task_id: str, copy: str) -> Entry | None:
-        queue = origin_of(message)
-        return Entry(queue, '', task_id, copy, '', text_on_rabbit(message, queue)) if queue in self._queues else None
+        queue = origin_of(request.message)
+        if queue not in self._queues:
+            return None
+        return Entry(queue, '', _owner_of(request), copy, '', text_on_rabbit(request.message, queue))
 
 
 def text_on_rabbit(message: Message, queue: str) -> str:

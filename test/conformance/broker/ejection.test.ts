@@ -124,8 +124,24 @@ test('a pod that was taken out of service for failing tasks is healthy again onl
   expect(await client.exists('p:arp:rest:a')).toBe(0);
   expect(await broken.report({ succeeded: { score: 20_000 } })).toBe('SlowStart');
   expect(await broken.succeed()).toBe('Serve');
+  await broken.failTimes(11);
   await broken.failSix();
   expect((await read()).ejections?.get('a')).toMatchObject({ count: 2, untilMs: nowMs + 15_000 });
+});
+
+test('a run of bad input takes a pod out of service only the first time, although its sibling is busy each time', async () => {
+  const { broken: pod, healthy: sibling } = await startPair();
+  await sibling.setBusy();
+  await pod.failSix();
+  expect(await secondsOut(pod)).toBe(55);
+  await pod.failTimes(150);
+  await pod.succeed();
+  for (let runs = 0; runs < 3; runs += 1) {
+    nowMs += 600_000;
+    await sibling.succeed();
+    for (let at = 0; at < 150; at += 1) expect(await pod.fail()).toBe('Serve');
+    await pod.succeed();
+  }
 });
 
 test('a pod that keeps failing a task stays in service unless another pod of the same pool has recently completed that task', async () => {

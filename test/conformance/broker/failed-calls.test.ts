@@ -1,54 +1,51 @@
-// The decisions of `failed-calls.lua`, on a real Redis. The script gets a clock that the tests advance.
+// The decisions of `failed-calls.lua`, on a real Redis.
 import type { Redis } from 'ioredis';
-import { beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeEach, expect, test } from 'vitest';
 import type { PoolReleaseRecord } from '#io/brokers/broker-records.ts';
-import { failedCallsLua, scheduleLua } from '#io/brokers/lua-scripts.ts';
+import { FailedCalls } from '#io/brokers/failing-releases/failed-calls.ts';
 import { pruneDeadLetters } from '#io/brokers/redis/dead-letters.ts';
-import { redisScript } from '#io/redis/redis-script.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 
 const redis = redisFixture();
-const withClock = (lua: string) => redisScript(lua.replaceAll("redis.call('TIME')", "{redis.call('GET', 'clock'), 0}"));
-const script = withClock(failedCallsLua);
-const schedule = withClock(scheduleLua);
 const failing = { failingTasks: ['receipt'] };
+const roomy = { maxKept: { mail: 10_000 } };
+const mebibyte = 1024 * 1024;
+const large = 'x'.repeat(500_000);
 let client: Redis;
 let serial = 0;
 
 beforeEach(async () => {
   client = redis.client();
   await client.flushall();
-  await client.set('clock', 1_800_000_000);
+  await client.config('SET', 'maxmemory', 0);
   serial = 0;
 });
+afterAll(() => client.config('SET', 'maxmemory', 0));
 
-const run = (...args: (string | number)[]) => script.run(client, [], ['p:', 'ml:shop', ...args]);
-const pass = (seconds: number) => client.incrby('clock', seconds);
-
-function review(changes: Partial<PoolReleaseRecord> = {}) {
+function review(changes: Partial<PoolReleaseRecord> = {}, pool = 'ml:shop') {
   const release = { release: 'B', isJudged: true, otherPods: { old: 'A' }, running: ['A', 'B'] };
-  const record = { ...release, failingTasks: [], namesOnlySome: false, maxKept: { mail: 30 }, ...changes };
-  return run('review', JSON.stringify(record));
+  const tasks = { failingTasks: [], workingTasks: [], namesOnlySome: false };
+  return new FailedCalls(client, 'p:', pool).review({ ...release, ...tasks, maxKept: { mail: 30 }, ...changes });
 }
 
-/** Offers calls as a worker does, and fails each that is admitted. Returns how many those were. */
-async function fail(count: number, { pod = 'new', task = 'receipt', hasWorked = false, text = '' } = {}) {
-  let failed = 0;
-  for (let at = 0; at < count; at += 1) {
-    const id = `call-${++serial}`;
-    const call = [pod, 'mail', task, +hasWorked];
-    const waitMs = Number(await run('admit', ...call, id));
-    if (waitMs > 0) await schedule.run(client, [], ['p:', 'store', '', '', 'mail', '', id, '', '', 2, waitMs, id]);
-    else await run('keep', ...call, 0, JSON.stringify({ message: id, text }));
-    failed += Number(waitMs <= 0);
-  }
-  return failed;
+/** Fails calls as a worker does. Returns how many of them the script has taken. */
+async function fail(count: number, call = {}) {
+  const defaults = { pool: 'ml:shop', pod: 'new', queue: 'mail', task: 'receipt', text: '', needsKeepFailed: true };
+  const { pool, pod, task, ...letter } = { ...defaults, ...call };
+  const calls = new FailedCalls(client, 'p:', pool);
+  let taken = 0;
+  for (let at = 0; at < count; at += 1)
+    taken += Number(await calls.keep(pod, task, { ...letter, reason: 'Failed', message: `call-${++serial}` }));
+  return taken;
 }
 
 const dead = async () =>
   (await client.lrange('p:arp:dead:mail', 0, -1)).map((text) => JSON.parse(text) as object).reverse();
-const due = async () => client.zcount('p:arp:eta:due:mail', 0, Number(await client.get('clock')) * 1_000);
-const stored = () => client.keys('p:*');
+const counts = async (queue = 'mail') => ({
+  kept: await client.llen(`p:arp:dead:${queue}`),
+  notKept: Number(await client.get(`p:arp:dead:${queue}$notKept`)),
+});
+const pendingLists = () => client.keys('p:*:pending:*');
 
 test('the verdict turns the earlier failures of its task into dead letters that name the release', async () => {
   await review();
@@ -57,135 +54,111 @@ test('the verdict turns the earlier failures of its task into dead letters that 
   await fail(1, { pod: 'old' });
   expect(await dead()).toEqual([]);
   await review(failing);
-  await fail(1, { hasWorked: true });
+  await fail(1);
   expect(await dead()).toMatchObject([1, 2, 5].map((at) => ({ release: 'B', message: `call-${at}` })));
 });
 
 test.each([
-  ['without an operator', undefined, {}, []],
-  ["on a pool's first release", { isJudged: false }, {}, []],
-  ['of a task that has worked in the worker', {}, { hasWorked: true }, ['p:arp:failing:ml:shop']],
-])('failures %s are not stored, and make no call wait', async (_, record, call, keys) => {
+  ['without an operator', undefined, []],
+  ["on a pool's first release", { isJudged: false }, []],
+  ['of a task that has worked on the release', { workingTasks: ['receipt'] }, ['p:arp:failing:ml:shop:release']],
+])('failures %s are not stored', async (_, record, keys) => {
   if (record !== undefined) await review(record);
-  expect(await fail(50, call)).toBe(50);
-  expect(await stored()).toEqual(keys);
+  expect(await fail(50)).toBe(0);
+  expect(await client.keys('p:*')).toEqual(keys);
 });
 
-test('a task that fails without a verdict waits for one minute once, stores about 1 MiB, and displaces no dead letter', async () => {
-  const text = 'x'.repeat(40_000);
-  await client.lpush('p:arp:dead:mail', '{"reason":"Poison"}');
-  await review({ maxKept: { mail: 10_000 } });
-  expect(await fail(40, { text })).toBe(27);
-  await pass(60);
-  expect(await due()).toBe(13);
-  expect(await fail(100, { text })).toBe(100);
-  const pending = 'p:arp:failing:ml:shop:pending:B:mail:receipt';
-  expect(await client.llen(pending)).toBe(27);
-  expect(await client.ttl(pending)).toBeGreaterThan(0);
-  expect(await dead()).toEqual([{ reason: 'Poison' }]);
-  await review({ release: 'C', running: ['C'] });
-  await review({ release: 'C', running: ['C'] });
-  expect(await client.keys('p:arp:failing:ml:shop:*')).toEqual([]);
-});
-
-test('at `maxKept` only the failing task waits, and only in pods of the failing release', async () => {
+test.each([
+  ['the task works', { workingTasks: ['receipt'] }],
+  ['the release has no pod any more', { release: 'C', running: ['C'] }],
+])('the calls that wait for a verdict are deleted once %s', async (_, record) => {
   await review();
-  expect(await fail(35)).toBe(30);
-  await review(failing);
-  await pass(61);
-  expect([await fail(5), await fail(1, { task: 'other' }), await fail(1, { pod: 'old' })]).toEqual([0, 1, 1]);
+  await fail(3);
+  expect(await pendingLists()).toHaveLength(1);
+  await review(record);
+  expect([await pendingLists(), await dead()]).toEqual([[], []]);
 });
 
-test('calls that exceed `maxKept` before the verdict displace no dead letter, also with `keepFailed`', async () => {
-  await client.hset('p:arp:traffic:failed', 'mail', 3);
+test('calls beyond `maxKept` are counted, before the verdict and after it, and displace no dead letter', async () => {
   await client.lpush('p:arp:dead:mail', '{"reason":"Poison"}');
-  await review({ maxKept: { mail: 3 } });
-  expect(await fail(25)).toBe(20);
-  expect(await dead()).toHaveLength(3);
-  await review({ ...failing, maxKept: { mail: 3 } });
-  expect(await pruneDeadLetters(client, 'p:arp:dead:mail', { maxCount: 3, sinceMs: undefined })).toBe(0);
-  expect(await dead()).toHaveLength(21);
+  await review();
+  await fail(35);
+  expect(await counts()).toEqual({ kept: 1, notKept: 0 });
+  await review(failing);
+  await fail(5);
+  expect(await counts()).toEqual({ kept: 30, notKept: 11 });
   expect(await dead()).toContainEqual({ reason: 'Poison' });
 });
 
-test('failures in a worker where the task has worked are kept while it keeps failing in others', async () => {
-  await review();
-  await fail(5);
-  await fail(2, { hasWorked: true });
-  await pass(61);
-  await fail(1, { hasWorked: true });
-  await review(failing);
-  expect(await dead()).toHaveLength(7);
-});
-
-test('while no operator runs, and until its verdict, calls beyond 1 MiB are kept', async () => {
-  const text = 'x'.repeat(60_000);
-  const roomy = { maxKept: { mail: 10_000 } };
+test.each([
+  ['of a failing release', {}],
+  ['of an unknown task', { task: 'renamed', needsKeepFailed: false }],
+])('large calls %s take a twentieth of Redis, and dropping them makes room again', async (_, call) => {
+  await client.config('SET', 'maxmemory', 32 * mebibyte);
   await review(roomy);
-  expect(await fail(20, { text })).toBe(20);
-  await pass(61);
-  await client.pexpire('p:arp:failing:ml:shop', 86_400_000 - 61_000);
-  expect(await fail(3, { text })).toBe(3);
-  await review(roomy);
-  expect(await fail(2, { text })).toBe(2);
+  await fail(1, call);
   await review({ ...roomy, ...failing });
-  expect(await dead()).toHaveLength(25);
+  await fail(60, { ...call, text: large });
+  expect(await counts()).toEqual({ kept: 4, notKept: 57 });
+  await client.rpop('p:arp:dead:mail', 3);
+  await fail(5, { ...call, text: large });
+  expect(await counts()).toEqual({ kept: 3, notKept: 60 });
 });
 
-test('no call of a keyed queue waits before the verdict, and none is lost', async () => {
-  await client.hset('p:arp:traffic', 'mail', '0 0 0 {}');
-  await review();
-  expect(await fail(35)).toBe(35);
-  await review(failing);
-  expect(await dead()).toHaveLength(35);
-  expect(await fail(1)).toBe(0);
+test('all pools share one bound, which is 32 MiB without `maxmemory`', async () => {
+  for (const queue of ['mail', 'scans']) {
+    const call = { pool: `ml:${queue}`, queue };
+    await review({ maxKept: {} }, call.pool);
+    await fail(1, call);
+    await review({ maxKept: {}, ...failing }, call.pool);
+    await fail(50, { ...call, text: large });
+  }
+  expect([await counts('mail'), await counts('scans')]).toEqual([
+    { kept: 51, notKept: 0 },
+    { kept: 18, notKept: 33 },
+  ]);
 });
 
-test('held calls return in the order of their arrival', async () => {
-  await review();
-  await fail(30);
-  await review(failing);
-  for (let at = 0; at < 10; at += 1) await fail(1).then(() => pass(1));
-  await review();
-  const entries = await client.zrange('p:arp:eta:due:mail', '0', '-1');
-  const texts = await client.hmget('p:arp:eta:entries:mail', ...entries);
-  expect(texts.map((text) => text?.split('\n')[1])).toEqual(Array.from({ length: 10 }, (_, at) => `call-${31 + at}`));
+test('a task that keeps failing without a verdict leaves room for the calls of another', async () => {
+  await client.config('SET', 'maxmemory', 100 * mebibyte);
+  await review(roomy);
+  await fail(20, { task: 'hopeless', text: large });
+  await fail(2, { text: large });
+  await review({ ...roomy, ...failing });
+  expect(await counts()).toEqual({ kept: 2, notKept: 0 });
 });
-
-async function holdTenCalls(): Promise<void> {
-  await review();
-  await fail(5);
-  await review(failing);
-  expect(await fail(35)).toBe(25);
-  await review(failing);
-  expect(await due()).toBe(0);
-}
 
 test.each([
-  ['the verdict ends', {}, 10],
-  ['the release is undone, and its last pod has gone', { ...failing, running: ['A'] }, 10],
-  ['the next release has replaced its last pod', { release: 'C', running: ['C'] }, 10],
-  ['the pool has returned to its first release', { release: 'A', isJudged: false, running: ['A'] }, 10],
-  ['the next release has not replaced its last pod', { release: 'C', running: ['B', 'C'] }, 0],
-  ['`maxKept` is raised by four', { ...failing, maxKept: { mail: 34 } }, 4],
-])('when %s, held calls return to their queue as far as they can run or be kept', async (_, record, count) => {
-  await holdTenCalls();
-  await review(record);
-  expect(await due()).toBe(count);
+  ['three quarters full', 16],
+  ['full', 12],
+])('a Redis that is %s keeps no call, and counts them', async (_, limit) => {
+  await review();
+  await fail(1);
+  await review(failing);
+  for (let at = 0; at < 24; at += 1) await client.lpush('backlog', large);
+  await client.config('SET', 'maxmemory', limit * mebibyte);
+  await fail(2);
+  expect(await counts()).toEqual({ kept: 1, notKept: 2 });
 });
 
-test('one held call runs each minute, so that a verdict that an outage has caused can end', async () => {
-  await holdTenCalls();
-  await pass(60);
-  await review(failing);
-  expect([await due(), await fail(5)]).toEqual([1, 1]);
-  expect(await dead()).toHaveLength(31);
+test('with `keepFailed`, the newest calls are kept whatever their size, and name their release', async () => {
+  await client.config('SET', 'maxmemory', 16 * mebibyte);
+  await client.hset('p:arp:traffic:failed', 'mail', 3);
+  await review({ maxKept: { mail: 3 } });
+  await fail(5, { text: large });
+  expect(await dead()).toMatchObject([3, 4, 5].map((at) => ({ release: 'B', message: `call-${at}` })));
+});
+
+test('dead letters that format 10 has kept beyond `maxKept` are not trimmed', async () => {
+  await client.lpush('p:arp:dead:mail', '{}', '{}', '{}');
+  await client.set('p:arp:dead:mail$excess', 2);
+  expect(await pruneDeadLetters(client, 'p:arp:dead:mail', { maxCount: 1, sinceMs: undefined })).toBe(0);
 });
 
 test('if status has no room for all failing tasks, the calls of the others are kept too', async () => {
   await review();
   await fail(5, { task: 'eleventh' });
   await fail(1, { task: 'unlucky' });
-  await review({ ...failing, namesOnlySome: true });
+  await review({ ...failing, namesOnlySome: true, workingTasks: ['unlucky'] });
   expect(await dead()).toHaveLength(5);
 });

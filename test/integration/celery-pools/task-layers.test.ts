@@ -41,7 +41,7 @@ function expectedIn(pool: Pool, broker: Broker): Record<string, string> {
     ...layers,
     ...Object.fromEntries(Object.entries(layers).map(([task, stack]) => [`late_${task}`, stack])),
     wrapped_in_hook: layers.with_call,
-    receiving: `${broker === 'Redis' ? '' : 'parking '}screening failing_release arguments hooks`,
+    receiving: `${broker === 'Redis' ? '' : 'parking '}screening arguments hooks`,
     replacing: [
       inThread('late_writes step_endings around_tasks replacement streamed_lists primary_calls open_parts'),
       pool === 'asyncio' ? inThread(`prepared_sending ${inThread('prepared_sending')}`) : 'prepared_sending',

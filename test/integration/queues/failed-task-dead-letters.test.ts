@@ -115,7 +115,7 @@ send('shout', 'expired', 'x', expires=-5)
 topic = Queue('${queue}', Exchange('${queue}-topic', 'topic'), 'pictures.png')
 ${broker === 'RabbitMQ' ? 'with app.connection_for_write() as connection: topic.exchange(connection).declare(); topic(connection).queue_bind()' : ''}
 send('rejects', 'rejected', queue=${broker === 'RabbitMQ' ? 'topic' : `'${queue}'`})
-send('hangs', 'hung', time_limit=0.2)
+send('hangs', 'hung', time_limit=0.2, link_error=app.signature('shout', ['sorry'], immutable=True, queue='${other}'))
 (app.signature('flaky', ['ada'], task_id='first', queue='${queue}') | app.signature('shout', task_id='second', queue='${queue}')).delay()`);
     for (const id of ['elsewhere', 'step', 'first'])
       await expect.poll(() => lab.resultOf(id), patient).toMatchObject({ status: 'FAILURE' });
@@ -127,6 +127,7 @@ send('hangs', 'hung', time_limit=0.2)
       args: '["ada"]',
       message: expect.stringContaining('ada is broken') as unknown,
     });
+    expect((await lab.letters()).filter((letter) => letter.hasRunErrbacks)).toMatchObject([{ taskId: 'hung' }]);
     const { dead, rules } = await lab.depths();
     expect([[...dead], [...rules]]).toEqual([[[queue, 3]], [[queue, { text: '', nextInMs: 0, keptFailures: 10 }]]]);
 

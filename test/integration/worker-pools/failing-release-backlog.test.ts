@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import type { V1Pod } from '@kubernetes/client-node';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
+import { emptyEmbed } from '#core/celery/embed.ts';
+import { encodeSignature, signature } from '#core/celery/signature.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -60,8 +62,10 @@ async function openLab(runtime: 'prefork' | 'TypeScript', isRabbit: boolean, que
   await space.create('WorkerPool', name, { queues: [name], image: 'shop:1', replicas: 1, concurrency, ...celery });
   await untilCondition(api, { kind: 'TaskQueue', namespace: name, name, reason: 'Ready' });
   const pods = async () => ((await api.expect('GET', `/api/v1/namespaces/${name}/pods`)) as { items: V1Pod[] }).items;
-  const messageOf = (task: string, id: string) => {
-    const call = { argsText: '[""]' as JsonText, kwargsText: '{}' as JsonText };
+  const messageOf = (task: string, id: string, errbacks: readonly string[]) => {
+    const args = { argsText: '[""]' as JsonText, kwargsText: '{}' as JsonText };
+    const signatures = errbacks.map((errback) => encodeSignature(signature(errback, { ...args, immutable: true })));
+    const call = { ...args, embed: { ...emptyEmbed, errbacks: signatures } };
     return { queue: name, priority: 0, text: encodeTaskMessage({ ...call, id, task, queue: name, deliveryTag: id }) };
   };
   return {
@@ -85,9 +89,9 @@ async function openLab(runtime: 'prefork' | 'TypeScript', isRabbit: boolean, que
       onTestFinished(() => worker.stop());
       return worker;
     },
-    send: async (task: string, count: number, label = task): Promise<string[]> => {
+    send: async (task: string, count: number, label = task, errbacks: string[] = []): Promise<string[]> => {
       const ids = Array.from({ length: count }, (_, at) => `${label}-${at}`);
-      const messages = ids.map((id) => messageOf(task, id));
+      const messages = ids.map((id) => messageOf(task, id, errbacks));
       await (isRabbit
         ? transport.publish(messages)
         : brokerKeysOf(connection).lpush(name, ...messages.map((each) => each.text)));
@@ -106,7 +110,7 @@ test.each([
   ...inFullRun({ runtime: 'TypeScript', broker: 'Redis', calls: 20_000, maxKept: undefined }),
   ...inFullRun({ runtime: 'prefork', broker: 'RabbitMQ', calls: 20_000, maxKept: undefined }),
 ] as const)(
-  'a failing release of a $runtime pool on $broker loses none of $calls waiting calls, and other tasks go on',
+  'a failing release of a $runtime pool on $broker delays none of $calls waiting calls, keeps as many as it may, and counts the rest',
   { timeout: 1_800_000 },
   async ({ runtime, broker, calls, maxKept }) => {
     const lab = await openLab(runtime, broker === 'RabbitMQ', maxKept ? { deadLetters: { maxKept } } : {});
@@ -116,28 +120,28 @@ test.each([
     await expect.poll(lab.queue, patiently).toMatchObject({ waiting: 0, inFlight: 0 });
     await first.stop();
 
-    const backlog = await lab.send('score', calls);
+    const [withErrback = ''] = await lab.send('score', 1, 'refunded', ['convert']);
+    const backlog = await lab.send('score', calls - 1);
     const others = await lab.send('convert', 3);
     const broken = await lab.release('shop:2', { isBroken: true });
     await expect.poll(() => lab.successesOf(others), patiently).toBe(3);
-    const isAccountedFor = async (): Promise<boolean> => {
-      const { dead = 0, scheduled = 0 } = { ...(await lab.queue()) };
-      return dead >= (maxKept ?? 10_000) && dead === broken.failures() && dead + scheduled === calls;
-    };
-    await expect.poll(isAccountedFor, patiently).toBe(true);
-    // Calls that had begun, and a probe each minute, come on top.
-    expect(broken.failures()).toBeLessThan((maxKept ?? 10_000) + concurrency + 12);
+    await expect.poll(broken.failures, patiently).toBe(calls);
+    const kept = maxKept ?? 10_000;
+    await expect.poll(lab.queue, patiently).toMatchObject({ dead: kept, scheduled: 0, waiting: 0, inFlight: 0 });
     const { verdict, release } = { ...(await lab.pool())?.releaseHealth };
     const command = `dead send --release ${release}`;
     expect(verdict).toBe('Failing');
-    expect(await lab.arpeggio('why', `pool/${lab.name}`)).toContain(`Try: kubectl arpeggio ${command} -n ${lab.name}`);
+    const why = await lab.arpeggio('why', `pool/${lab.name}`);
+    expect(why).toContain(`Try: kubectl arpeggio ${command} -n ${lab.name}`);
+    expect(why).toContain(`${calls - kept} of the calls that a release has failed`);
     await broken.stop();
 
     await lab.release('shop:3');
-    await expect.poll(lab.queue, patiently).toMatchObject({ waiting: 0, inFlight: 0 });
-    await expect.poll(() => lab.successesOf(backlog), patiently).toBe(calls - broken.failures());
     expect(await lab.arpeggio('why', `queue/${lab.name}`)).toContain(command);
     await lab.arpeggio(...command.split(' '));
-    await expect.poll(() => lab.successesOf(backlog), patiently).toBe(calls);
+    await expect.poll(() => lab.successesOf(backlog), patiently).toBe(kept - 1);
+    expect(await lab.arpeggio('dead', 'list', '-o', 'wide')).toContain(withErrback);
+    await lab.arpeggio(...command.split(' '), '--force');
+    await expect.poll(() => lab.successesOf([withErrback]), patiently).toBe(1);
   },
 );

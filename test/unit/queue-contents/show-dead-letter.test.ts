@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
+import { emptyEmbed } from '#core/celery/embed.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { ListEntry } from '#core/queue-contents/list-entry.ts';
 import { deadLetterColumns, showDeadLetter } from '#core/queue-contents/show-dead-letter.ts';
@@ -43,6 +44,24 @@ describe('a dead-lettered message', () => {
       count: 1,
       args: `["${'x'.repeat(18)}…`,
     });
+  });
+
+  const errback = '{"task":"refund"}' as JsonText;
+  const body = `{"task":"ship","options":{"link_error":[${errback}]}}` as JsonText;
+  test.each([
+    ['has no errback', {}, {}, false],
+    ['has an errback', { errbacks: [errback] }, {}, true],
+    ['is in a chord with an errback', { chord: body }, {}, true],
+    ['leads to such a chord', { chain: [`{"task":"pack","options":{"chord":${body}}}` as JsonText] }, {}, true],
+    ['precedes a step with an errback', { chain: [body] }, {}, false],
+    ['is of an unknown task', { errbacks: [errback] }, { message: "NotRegistered('a')" }, false],
+    ['is too long to be read', {}, { isLong: true }, true],
+    ['is too long, but its letter denies errbacks', {}, { isLong: true, hasRunErrbacks: false }, false],
+  ])('of a failing release shows whether errbacks have run if it %s', (_, embed, fields, expected) => {
+    const call = { id: 'one', task: 'a', argsText: '[]' as JsonText, kwargsText: '{}' as JsonText };
+    const text = encodeTaskMessage({ ...call, embed: { ...emptyEmbed, ...embed }, queue: 'mail', deliveryTag: 't' });
+    const stored = JSON.stringify({ release: 'B', reason: 'Failed', message: 'Boom()', at, ...fields, text });
+    expect(show(entryOf(stored, 'isLong' in fields)).hasRunErrbacks ?? false).toBe(expected);
   });
 
   test('is shown without its arguments if it is too long to be read', () => {

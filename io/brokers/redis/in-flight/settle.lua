@@ -80,7 +80,7 @@ at = firstDead
 for _ = 1, dead do
   if maxDead[at] > 0 then
     redis.call('LPUSH', ARGV[at], ARGV[at + 1])
-    -- `failed-calls.lua` sets the excess.
+    -- `prune-dead-letters.lua` explains the excess.
     redis.call('LTRIM', ARGV[at], 0, maxDead[at] + (redis.call('GET', ARGV[at] .. '$excess') or 0) - 1)
   end
   at = at + 3

@@ -6,7 +6,7 @@
 -- Returns the number deleted.
 
 local before = redis.call('LLEN', KEYS[1])
--- The calls of a failing release may exceed the maximum (`failed-calls.lua`).
+-- In format 10, the calls of a failing release may exceed the maximum by the number in this key.
 local excessKey = KEYS[1] .. '$excess'
 if before <= tonumber(ARGV[1]) then redis.call('DEL', excessKey) end
 redis.call('LTRIM', KEYS[1], 0, ARGV[1] + (redis.call('GET', excessKey) or 0) - 1)

@@ -70,6 +70,7 @@ export function deadLettersIn(
   return {
     ...entriesOfLists(client, () => Promise.resolve([list])),
     sendAgain: async (mark, priority) => resendDeadLetter(client, { list, mark }, await targetOf(priority)),
+    countNotKept: async () => Number(await withBrokerErrors(client.get(`${list}$notKept`))),
     dropOld: (retention) => pruneDeadLetters(client, list, retention),
   };
 }
