@@ -402,7 +402,7 @@ spec:
                   description: If spec.perKey or spec.unique is set, waiting messages are moved to per-key queues in Redis. This field limits their total size, such as 64Mi or 1Gi. Further messages stay in RabbitMQ, in order. At this limit, with either broker, the operator sends tasks of Workflows only when a worker can start them soon, as on any other queue. The default is 192Mi.
                   nullable: true
                 etaWaitsIn:
-                  description: 'Where a message waits for its eta or countdown. Redis: in Redis, where it needs no pod. Worker: in a worker, as in Celery. The default is Redis, but Worker on RabbitMQ unless Redis is known to keep its data. With Worker and Redis as the broker, spec.paused and spec.rateLimit do not apply to the message. A change to Worker returns all scheduled messages to the queue.'
+                  description: 'Where a message waits for its eta or countdown. Redis: in Redis, where it needs no pod. Worker: in a worker, as in Celery. The default is Redis with Redis as the broker, and Worker with RabbitMQ. With Worker and Redis as the broker, spec.paused and spec.rateLimit do not apply to the message. A change to Worker returns all scheduled messages to the queue.'
                   type: string
                   enum:
                     - Redis

@@ -9,7 +9,7 @@ spec:
   queueArguments: # the same as queue_arguments in the app's task_queues
     x-dead-letter-exchange: failed
     x-delivery-limit: 20
-  etaWaitsIn: Worker # countdowns stay in RabbitMQ, even if Redis keeps its data
+  etaWaitsIn: Redis # countdowns need no pod, but are lost if Redis loses its data
   inFlightRecord: Synchronous # Redis knows of each task before it begins. The default, Batched, costs less CPU time
 ---
 apiVersion: arpeggio.dev/v1alpha1

@@ -75,8 +75,9 @@ export const queueFamilies: readonly KeyFamily[] = [
     isFixed: true,
   },
   {
+    // Workers of 0.10.0 write `replicated` during an upgrade. Remove it in 0.12.0.
     keys: ['arp:eta:held', 'arp:eta:held:<queue>', 'arp:eta:republished:<queue>', 'arp:eta:replicated'],
-    holds: 'The ids of delayed messages that stay in RabbitMQ, and whether Redis has had a replica',
+    holds: 'The ids of delayed messages that stay in RabbitMQ',
     owner: 'a queue',
     lifetime: 'at most 15 minutes',
     cap: 'one member for each message',

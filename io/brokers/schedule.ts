@@ -90,7 +90,7 @@ export interface OperatorSchedule {
   expiring(queue: string, withinMs: number): Promise<UpcomingMessages>;
   /** While the schedule of a queue is disabled, it accepts no messages, and all that it has count as due. */
   setEnabled(queue: string, isOn: boolean): Promise<void>;
-  /** Only on RabbitMQ: sets for each queue whether its messages may wait in a Redis that is not known to keep data. */
+  /** Only on RabbitMQ: sets for each queue whether its messages move to Redis for their wait (`etaWaitsIn: Redis`). */
   setTrusted?(queues: ReadonlyMap<string, boolean>): Promise<void>;
   /**
    * Calls `onRevoke` with each revoke, of any kind, that is sent to all workers. `onMessage` gets every remote control

@@ -2259,26 +2259,7 @@ return keyQueues
 end
 """
 _IO_BROKERS_RABBITMQ_HELD_ETAS_LUA = r"""local heldEtas = {queuesKey = prefix .. 'arp:eta:' .. 'held', trustedKey = prefix .. 'arp:eta:' .. 'trusted'}
-function heldEtas.keepsData()
-local REPLICA_AWAY_SECONDS = 900
-local function says(section, ...)
-local info = redis.pcall('INFO', section)
-for _, pattern in ipairs(type(info) == 'string' and {...} or {}) do
-if string.find(info, pattern) then return true end
-end
-return false
-end
-if not says('memory', '\nmaxmemory:0\r', 'maxmemory_policy:noeviction', 'maxmemory_policy:volatile') then return false end
-if says('persistence', 'aof_enabled:1') then return true end
-local key = prefix .. 'arp:eta:' .. 'replicated'
-if not says('replication', 'state=online') then return redis.call('EXISTS', key) == 1 end
-redis.pcall('SET', key, '', 'EX', REPLICA_AWAY_SECONDS)
-return true
-end
-function heldEtas.isTrusted(queue)
-if heldEtas.isDurable == nil then heldEtas.isDurable = heldEtas.keepsData() end
-return heldEtas.isDurable or redis.call('SISMEMBER', heldEtas.trustedKey, queue) == 1
-end
+function heldEtas.isTrusted(queue) return redis.call('SISMEMBER', heldEtas.trustedKey, queue) == 1 end
 function heldEtas.keyOf(queue) return heldEtas.queuesKey .. ':' .. queue end
 function heldEtas.republishedKeyOf(queue) return prefix .. 'arp:eta:' .. 'republished:' .. queue end
 function heldEtas.note(queue, id, nowMs, delayMs, isRepublished)
@@ -3918,7 +3899,6 @@ function operations.trust()
 allowBoundedWrites(heldEtas.trustedKey)
 for i = 3, #ARGV, 2 do redis.call(ARGV[i + 1] == '1' and 'SADD' or 'SREM', heldEtas.trustedKey, ARGV[i]) end
 redis.call('EXPIRE', heldEtas.trustedKey, 7776000)
-heldEtas.keepsData()
 end
 function operations.count()
 local counts, disabled = {}, {}

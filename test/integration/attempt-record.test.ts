@@ -15,12 +15,13 @@ import { forRelease, startCeleryWorker, type CeleryRelease, type CeleryWorker } 
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
 import type { PrefixedKeys } from '../support/redis/clients.ts';
-import { durableRedis, redisFixture } from '../support/redis/fixture.ts';
+import { scheduleInRedis } from '../support/redis/clients.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { startWorker } from '../support/worker-process.ts';
 import { inFullRun } from '../support/vitest/full-run.ts';
 
 const app = new URL('celery/attempts.py', import.meta.url).pathname;
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const volume = mkdtempSync(join(tmpdir(), 'arpeggio-volume-'));
 afterAll(() => rmSync(volume, { recursive: true, force: true }));
@@ -68,6 +69,7 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       ...withBroker(forRelease(release, redis.connection(db)), isRabbit ? rabbit.url : undefined),
       values: 'volume://large',
     };
+    await scheduleInRedis(connection, 'celery');
     options = { app, release, connection, env: { ARPEGGIO_VALUES_PATH: volume } };
     [pod, stranger] = await Promise.all([
       // With early acknowledgement, no queue shows that a task runs.

@@ -25,13 +25,13 @@ import { openTestNamespace } from '../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../support/operator.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../support/kubernetes/kubectl-plugin.ts';
 import { resultsOf } from '../support/redis/clients.ts';
-import { durableRedis, redisFixture } from '../support/redis/fixture.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../support/shared-clusters/borrow-cluster.ts';
 import { startWorker, type WorkerProcess } from '../support/worker-process.ts';
 
 /** Namespace `shop` has a Celery worker and `lab` a TypeScript worker, both on one database. `past` has made-up tasks. */
 
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const patiently = { timeout: 60_000, interval: 250 };
 let cluster: BorrowedCluster;

@@ -17,11 +17,10 @@ import { operatorBrokerOnRabbit } from '#io/brokers/rabbitmq/rabbit-operator-bro
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { claimAll, finish, idsOf, nothing, until } from '../support/rabbitmq/deliveries.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
-import { durableRedis, redisFixture } from '../support/redis/fixture.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 import { openTcpSwitch } from '../support/network/tcp-switch.ts';
 
-const redis = redisFixture(() => durableRedis);
-const forgetful = redisFixture();
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const ends: (() => Promise<unknown>)[] = [];
 let labs = 0;
@@ -44,14 +43,14 @@ async function lab(
   rules: Partial<KeyRules> = {},
   wish: Omit<QueueDeclaration, 'queue'> = {},
   address = rabbit.address,
-  server = redis,
+  etaWaitsIn: 'Redis' | 'Worker' = 'Redis',
 ) {
   labs += 1;
   const queue = `q${labs}`;
   const prefix = `lab${labs}:`;
-  const client = server.client();
+  const client = redis.client();
   const transport = connect();
-  const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => server.client() });
+  const books = operatorBrokerOnRedis({ client, db: 0, prefix, openSubscriber: () => redis.client() });
   const ofOperator = connect(address);
   const broker = operatorBrokerOnRabbit({ transport: ofOperator, redisBroker: books, client, prefix, settleMs: 0 });
   ends.push(() => broker.close());
@@ -59,6 +58,7 @@ async function lab(
   const setRule = (isSet: boolean) => broker.records.setRules(new Map([[queue, isSet ? { byKey } : undefined]]));
   await transport.prepare({ queue, ...wish });
   await setRule(true);
+  await broker.schedule.setTrusted?.(new Map([[queue, etaWaitsIn === 'Redis']]));
   const textOf = (id: string, more: object = {}): string => {
     const argsText = '[]' as JsonText;
     const kwargsText = `{"tenant":"${id[0]}"}` as JsonText;
@@ -79,7 +79,7 @@ async function lab(
     });
   const worker = async (podUid = 'pod'): Promise<RabbitConsumer> => {
     const results = { db: 0, prefix, expiresSeconds: 60 };
-    const about = { client, openBlocking: () => server.client(), db: 0, prefix, resultPrefix: prefix, results };
+    const about = { client, openBlocking: () => redis.client(), db: 0, prefix, resultPrefix: prefix, results };
     const consumer = await openRabbitConsumer({ ...about, queues: [queue], podUid, transport: connect() });
     ends.push(() => consumer.end());
     return consumer;
@@ -386,11 +386,11 @@ test('a task that an exchange routes to two `perKey` queues is stored in Redis o
   expect(queues.map((name) => keyQueues?.get(name)?.parked)).toEqual([1, 1]);
 });
 
-describe('a RabbitMQ queue with `perKey` and a Redis that may forget', () => {
+describe('a RabbitMQ queue with `perKey` and without `etaWaitsIn: Redis`', () => {
   const quorum = { type: 'quorum', arguments: { 'x-delivery-limit': 1 } } as const;
 
   test('gets its parked messages and countdowns back after Redis has lost its data, but not those that have run', async () => {
-    const site = await lab({}, quorum, rabbit.address, forgetful);
+    const site = await lab({}, quorum, rabbit.address, 'Worker');
     const { queue, client, prefix, send, publish, textOf, tendUntil, setRule, read, worker } = site;
     await send(`b1 ${numbered(300)}`);
     await tendUntil({ parked: 301, unsorted: 0 });
@@ -412,7 +412,7 @@ describe('a RabbitMQ queue with `perKey` and a Redis that may forget', () => {
   });
 
   test('renews the marker of a message that stays parked, without which it would be resent after it has run', async () => {
-    const { client, keys, send, publish, textOf, tendUntil } = await lab({}, quorum, rabbit.address, forgetful);
+    const { client, keys, send, publish, textOf, tendUntil } = await lab({}, quorum, rabbit.address, 'Worker');
     const marker = keys.parked(callOf(textOf('a1'), '?').call);
     await send('a1');
     await tendUntil({ parked: 1 });
@@ -423,7 +423,7 @@ describe('a RabbitMQ queue with `perKey` and a Redis that may forget', () => {
   });
 
   test('returns each parked message to RabbitMQ once when `perKey` is removed', async () => {
-    const { queue, broker, transport, send, tendUntil, setRule } = await lab({}, quorum, rabbit.address, forgetful);
+    const { queue, broker, transport, send, tendUntil, setRule } = await lab({}, quorum, rabbit.address, 'Worker');
     await send(numbered(20));
     await tendUntil({ parked: 20, unacknowledged: 20 });
     await setRule(false);

@@ -1,9 +1,9 @@
 import { describe } from 'vitest';
 import { scheduleSuite } from '../conformance/broker/schedule-suite.ts';
 import { rabbitFixture } from '../support/rabbitmq/rabbitmq.ts';
-import { durableRedis, redisFixture } from '../support/redis/fixture.ts';
+import { redisFixture } from '../support/redis/fixture.ts';
 
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 
 describe('delayed messages (countdown or eta) with RabbitMQ as the broker', () =>

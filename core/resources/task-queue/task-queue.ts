@@ -180,7 +180,7 @@ export const taskQueueSpecSchema = z
       .exactOptional()
       .describe(
         'Where a message waits for its eta or countdown. Redis: in Redis, where it needs no pod. Worker: in a worker, ' +
-          'as in Celery. The default is Redis, but Worker on RabbitMQ unless Redis is known to keep its data. With ' +
+          'as in Celery. The default is Redis with Redis as the broker, and Worker with RabbitMQ. With ' +
           'Worker and Redis as the broker, spec.paused and spec.rateLimit do not apply to the message. A change to ' +
           'Worker returns all scheduled messages to the queue.',
       ),

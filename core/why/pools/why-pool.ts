@@ -59,14 +59,11 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
 function heldEtasHint({ spec, status }: ObservedPool, { queues = [] }: WhyContext): Why | undefined {
   const queue = queuesByName(queues, spec.queues).find((each) => each.status?.scheduledInRabbitMQ !== undefined);
   if (status?.lastDecision?.reason !== 'HoldsCountdowns' || queue === undefined) return undefined;
-  const setting = etaInWorkersBy(queue.spec);
-  const cause =
-    setting === undefined
-      ? 'the results Redis is not known to keep data; to spare the pod, give that Redis maxmemory-policy noeviction ' +
-        'and appendonly yes or a replica, or accept the risk with etaWaitsIn: Redis'
-      : `TaskQueue ${queue.metadata.name} has ${setting}; with etaWaitsIn: Redis they need no pod`;
+  const setting = etaInWorkersBy(queue.spec) ?? 'no etaWaitsIn';
   return {
-    sentence: `one pod stays for tasks that wait in RabbitMQ for their countdown or retry, because ${cause}`,
+    sentence:
+      `one pod stays for tasks that wait in RabbitMQ for their countdown or retry, because TaskQueue ${queue.metadata.name} ` +
+      `has ${setting}; with etaWaitsIn: Redis they need no pod, but are lost if the results Redis loses its data`,
     command: patchCommand('taskqueues', queue.metadata, { etaWaitsIn: 'Redis' }),
   };
 }

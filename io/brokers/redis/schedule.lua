@@ -261,13 +261,11 @@ function operations.turn()
   updateFirstDue(ARGV[3])
 end
 
--- Records which queues have `etaWaitsIn: Redis`, and whether the server has a replica. Arguments: for each queue its
--- name, and 1 or 0.
+-- Records which queues have `etaWaitsIn: Redis`. Arguments: for each queue its name, and 1 or 0.
 function operations.trust()
   allowBoundedWrites(heldEtas.trustedKey)
   for i = 3, #ARGV, 2 do redis.call(ARGV[i + 1] == '1' and 'SADD' or 'SREM', heldEtas.trustedKey, ARGV[i]) end
   redis.call('EXPIRE', heldEtas.trustedKey, ORPHANED_SECONDS)
-  heldEtas.keepsData()
 end
 
 -- Returns the milliseconds until any message is due or -1, `[queue, count]` for the queues that have messages, the

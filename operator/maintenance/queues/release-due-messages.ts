@@ -4,7 +4,7 @@ import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
 import { wireNameOf } from '../../observed/task-queues.ts';
 import type { Job, JobDeps, JobScope } from '../job.ts';
 
-/** How often the queues with `etaWaitsIn: Redis` are stored again, as Redis may lose them. That also checks for a replica. */
+/** How often the queues with `etaWaitsIn: Redis` are stored again, as Redis may lose them. */
 const TRUST_INTERVAL_MS = 15_000;
 
 const failures = {

@@ -34,6 +34,7 @@ async function openLab(redis: RedisFixture, url: string) {
   if (!opened.ok) throw new Error(opened.error.message);
   const { broker } = opened.value;
   await broker.prepare?.({ queue });
+  await broker.schedule.setTrusted?.(new Map([[queue, true]]));
   const results = { db: 0, prefix: '', expiresSeconds: 60 };
   const about = { ca: undefined, name: 'test', resultPrefix: '', onError: () => undefined };
   const place = { client, db: 0, prefix, amqp, openBlocking: open };

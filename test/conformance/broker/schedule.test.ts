@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { eta, HOUR, scheduleSuite, textOf } from './schedule-suite.ts';
 
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 let last = 0;
 
 describe('the store for messages with a future eta, with a Redis broker,', () =>
   scheduleSuite('Redis', redis, () => redis.url()));
 
 describe('a message whose eta has come and that is being moved from Redis to RabbitMQ', () => {
-  function lending(send: (schedule: RedisSchedule) => Promise<boolean | undefined>) {
+  async function lending(send: (schedule: RedisSchedule) => Promise<boolean | undefined>) {
     const batches: number[] = [];
     const schedule: RedisSchedule = new RedisSchedule({
       client: redis.client(),
@@ -22,6 +22,7 @@ describe('a message whose eta has come and that is being moved from Redis to Rab
         return messages.map(() => fate);
       },
     });
+    await schedule.setTrusted(new Map([['q', true]]));
     const count = async (): Promise<number> => (await schedule.count(['q'])).counts.get('q') ?? 0;
     return { schedule, batches, count };
   }
@@ -32,7 +33,7 @@ describe('a message whose eta has come and that is being moved from Redis to Rab
   test.each([false, undefined])(
     'stays in Redis, and can be found, if RabbitMQ does not confirm the publish (confirmation: %s)',
     async (fate) => {
-      const { schedule } = lending(() => Promise.resolve(fate));
+      const { schedule } = await lending(() => Promise.resolve(fate));
       await schedule.store([early('one')]);
       await expect(schedule.releaseAll()).rejects.toThrow('did not accept');
       expect(await schedule.find(['one', 'other'])).toEqual(['one']);
@@ -40,14 +41,14 @@ describe('a message whose eta has come and that is being moved from Redis to Rab
   );
 
   test('stays in Redis if a worker with a slower clock stores the message there again before the move is confirmed', async () => {
-    const { schedule, count } = lending((own) => own.store([early('one', HOUR)]).then(() => true));
+    const { schedule, count } = await lending((own) => own.store([early('one', HOUR)]).then(() => true));
     await schedule.store([early('one')]);
     await schedule.releaseAll();
     expect(await count()).toBe(1);
   });
 
   test('is sent in a small batch, however many messages are due', async () => {
-    const { schedule, batches, count } = lending(() => Promise.resolve(true));
+    const { schedule, batches, count } = await lending(() => Promise.resolve(true));
     await schedule.store(Array.from({ length: 450 }, (_each, at) => early(`id${at}`)));
     while ((await schedule.releaseAll()) === 0);
     expect([batches, await count()]).toEqual([[200, 200, 50], 0]);

@@ -11,13 +11,13 @@ import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { RedisSchedule } from '#io/brokers/redis/redis-schedule.ts';
 import { revokesOnRedis } from '#io/brokers/revokes/redis-revokes.ts';
 import type { QueueActivity } from '#io/brokers/schedule.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { call, headerOf, idsOf, ofTenant, openLab, type Rules } from '../keyed-queues/keyed-queues-lab.ts';
 import { startLauncherTakers } from '../launcher-consumers.ts';
 import { queue as rabbitQueue, startLauncher, typeScriptTaker } from '../rabbitmq-in-flight/consumers.ts';
 import type { Taker } from './suspects-suite.ts';
 
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const keys = new BrokerKeys('');
 const key = 'kwargs.tenant';
 const hour = 3_600_000;

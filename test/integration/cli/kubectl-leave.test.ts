@@ -16,11 +16,11 @@ import { startLaunched } from '../../support/launched-celery.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerKeysOf, resultKeysOf } from '../../support/redis/clients.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 
 const app = new URL('../celery/leaving.py', import.meta.url).pathname;
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const within = { timeout: 90_000, interval: 250 };
 const importPackage = `import sys; sys.path.insert(0, ${JSON.stringify(join(REPOSITORY, 'python'))}); import arpeggio_celery`;
@@ -38,7 +38,7 @@ async function openLab(broker: 'redis' | 'rabbit', db: number) {
   const servers = { app, connection: withBroker(redis.connection(db), broker === 'redis' ? undefined : rabbit.url) };
   const client = redis.client({ db });
   const space = await openTestNamespace(cluster.api, name, servers.connection);
-  await space.create('TaskQueue', 'work', {});
+  await space.create('TaskQueue', 'work', { etaWaitsIn: 'Redis' });
   await space.create('TaskQueue', 'keyed', { perKey: { key: 'args[0]', rateLimit: '1/h' } });
   await space.create('TaskQueue', 'workflows', { canvases: { workflowAfter: '1h' } });
   const [pod] = await Promise.all([

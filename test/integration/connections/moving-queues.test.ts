@@ -73,7 +73,7 @@ describe('a TaskQueue that changes its location', () => {
   ])('takes its waiting and delayed tasks and its dead letters along: $from → $to', async ({ from, to }) => {
     const name = `${from}-${to}`;
     const queueName = from === to ? `${name}-new` : name;
-    await openQueue(name, { connection: from });
+    await openQueue(name, { connection: from, etaWaitsIn: 'Redis' });
     const eta = new Date(Date.now() + 3_600_000).toISOString();
     await send(from, name, [amqpMessage(name, 'later').text.replace('"eta":null', `"eta":"${eta}"`)]);
     const worker = await lab.startWorker({ connection: connectionNamed(from), queues: name, podUid: name });

@@ -11,11 +11,11 @@ import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 import { inFullRun, isFullRun } from '../../support/vitest/full-run.ts';
 
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const app = new URL('native_jobs.py', import.meta.url).pathname;
 const patiently = { timeout: 180_000, interval: 1_000 };
@@ -64,7 +64,7 @@ async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = fal
   const connection = isOnRabbit ? withBroker(onRedis, rabbit.url) : onRedis;
   const space = await openTestNamespace(cluster.api, namespace, connection);
   for (const queue of ['celery', 'later'])
-    await space.create('TaskQueue', queue, { deadLetters: { keepFailed: true } });
+    await space.create('TaskQueue', queue, { deadLetters: { keepFailed: true }, etaWaitsIn: 'Redis' });
   const celery = { app: 'native_jobs', keep: ['ResultBackend'] };
   if (keepsResults)
     await space.create('WorkerPool', 'cpu', { queues: ['celery'], image: 'app', runtime: 'Celery', celery });

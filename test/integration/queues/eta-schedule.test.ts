@@ -14,15 +14,14 @@ import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { operatorNamespace } from '../../support/kubernetes/chart.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
-import { brokerKeysOf, brokerOf, resultKeysOf } from '../../support/redis/clients.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { brokerKeysOf, brokerOf, resultKeysOf, scheduleInRedis } from '../../support/redis/clients.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 
 /** Messages with an eta, from a Celery client to the pod of a Celery pool. */
 
 const app = new URL('../celery/pods.py', import.meta.url).pathname;
-const redis = redisFixture(() => durableRedis);
-const forgetful = redisFixture();
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const within = { timeout: 90_000 };
 
@@ -33,12 +32,12 @@ interface Kind {
 }
 
 /** A client and a pod on this queue, with a database of their own. */
-function lab({ broker, release, pool }: Kind, queue: string, db: number, server = redis) {
+function lab({ broker, release, pool }: Kind, queue: string, db: number) {
   const connection = forRelease(
     release,
-    withBroker(server.connection(db), broker === 'redis' ? undefined : rabbit.url),
+    withBroker(redis.connection(db), broker === 'redis' ? undefined : rabbit.url),
   );
-  const client = server.client({ db });
+  const client = redis.client({ db });
   const options = { app, connection, ...(pool === 'gevent' ? { requirements: withGreenPools } : { release }) };
   const python = (...lines: string[]): Promise<string> =>
     runPython(
@@ -70,6 +69,7 @@ test.each(kinds)(
   async (kind) => {
     const at = kinds.indexOf(kind) + 1;
     const { client, connection, python, start, call, resultOf } = lab(kind, `alone${at}`, at);
+    await scheduleInRedis(connection, `alone${at}`);
     await start();
     const said = await python(
       'import json, time',
@@ -129,6 +129,7 @@ describe('with an operator, tasks that wait for their eta', () => {
       const name = `eta-${broker}`;
       const kind = { broker, release: '5.7.0', pool: 'threads' } as const;
       const { connection, python, start, call, resultOf } = lab(kind, name, broker === 'redis' ? 8 : 9);
+      const spec = broker === 'redis' ? {} : { etaWaitsIn: 'Redis' };
       const space = await openTestNamespace(cluster.api, name, connection);
       const kubectl = (...args: string[]): Promise<string> => kubectlOf(cluster)(['-n', name, ...args]);
       const change = (spec: object) => kubectl('patch', 'tq', name, '--type=merge', '-p', JSON.stringify({ spec }));
@@ -141,7 +142,7 @@ describe('with an operator, tasks that wait for their eta', () => {
         await expect.poll(numbers, within).toEqual([0, count]);
         await pod.stop(60_000);
       };
-      await space.create('TaskQueue', name, {});
+      await space.create('TaskQueue', name, spec);
       await expect.poll(numbers, within).toEqual([0, 0]);
       await python(...['due', 'revoked', 'stays'].map((id, at) => call(id, `countdown=${86_400 * (at + 1)}`)));
       await sort(3);
@@ -158,13 +159,13 @@ describe('with an operator, tasks that wait for their eta', () => {
       await change({ etaWaitsIn: 'Worker' });
       await expect.poll(numbers, within).toEqual([3, 0]);
 
-      await change({ etaWaitsIn: null });
+      await change({ etaWaitsIn: null, ...spec });
       await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:off'), within).toEqual([]);
       await sort(2);
       expect(await resultOf('revoked')).toMatchObject({ status: 'REVOKED' });
       await kubectl('delete', 'tq', name);
       await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:entries:*'), within).toEqual([]);
-      await space.create('TaskQueue', name, {});
+      await space.create('TaskQueue', name, spec);
       await expect.poll(numbers, within).toEqual([2, 0]);
 
       // The last TaskQueue of the connection goes while no operator runs.
@@ -179,18 +180,17 @@ describe('with an operator, tasks that wait for their eta', () => {
       operator = await startTestOperator(cluster.chart);
       await expect.poll(() => brokerKeysOf(connection).keys('*arp:eta:entries:*'), within).toEqual([]);
       await expect.poll(remembered, within).toBe('');
-      await space.create('TaskQueue', name, {});
+      await space.create('TaskQueue', name, spec);
       await expect.poll(numbers, within).toEqual([2, 0]);
     },
   );
 
-  test('stay in RabbitMQ and keep the last pod if Redis may forget, until their TaskQueue has etaWaitsIn: Redis', async () => {
+  test('stay in RabbitMQ and keep the last pod, until their TaskQueue has etaWaitsIn: Redis', async () => {
     const name = 'eta-held';
     const { connection, python, start, call, resultOf } = lab(
       { broker: 'rabbit', release: '5.7.0', pool: 'threads' },
       name,
-      1,
-      forgetful,
+      12,
     );
     const space = await openTestNamespace(cluster.api, name, connection);
     const statusOf = async (kind: 'TaskQueue' | 'WorkerPool') =>

@@ -14,13 +14,13 @@ import { jobHarnessOf } from '../../support/fixtures/job-harness.ts';
 import { attachedWorkers, startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerAddressOf, brokerOf } from '../../support/redis/clients.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { startWorker } from '../../support/worker-process.ts';
 import { inFullRun } from '../../support/vitest/full-run.ts';
 
 const app = new URL('../celery/revoked_calls.py', import.meta.url).pathname;
 const tasks = new URL('../worker/keyed-tasks.ts', import.meta.url).pathname;
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const within = { timeout: 120_000, interval: 100 };
 const CAMPAIGN = 100;

@@ -6,10 +6,10 @@ import { ControlStore } from '#io/brokers/control-store.ts';
 import { openControlLab } from '../../support/celery/control-lab.ts';
 import { withBroker } from '../../support/connection.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { inFullRun } from '../../support/vitest/full-run.ts';
 
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const within = { timeout: 60_000 };
 

@@ -50,7 +50,7 @@ describe.each<{ kind: WorkerKind; release?: '5.2.7' }>([
   { kind: 'TypeScript' },
   { kind: 'prefork' },
   ...inFullRun({ kind: 'gevent' as const }, { kind: 'threads' as const, release: '5.2.7' as const }),
-])('with a results Redis that may forget, a countdown on RabbitMQ ($kind worker)', ({ kind, release }) => {
+])('without `etaWaitsIn: Redis`, a countdown on RabbitMQ ($kind worker)', ({ kind, release }) => {
   test('runs once after Redis has lost its data, and waits while its queue is paused', async () => {
     const { queue, client, broker, start, send, open, begun, held, waiting } = await lab(kind, release);
     await start();

@@ -7,13 +7,14 @@ import { runPython } from '../../support/celery/celery.ts';
 import { withBroker } from '../../support/connection.ts';
 import { gateFixture } from '../../support/processes/task-gates.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { scheduleInRedis } from '../../support/redis/clients.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 
 const tasks = new URL('../worker/tasks.ts', import.meta.url).pathname;
 const app = new URL('../worker/client.py', import.meta.url).pathname;
 const newGate = gateFixture();
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const workers: WorkerProcess[] = [];
 
@@ -36,9 +37,10 @@ test('the worker process runs tasks from RabbitMQ, and acknowledges the last one
   await transport.close();
 });
 
-test('on RabbitMQ, a message with an eta waits in Redis, as one copy even if delivered twice, and stays there when the worker exits', async () => {
+test('on RabbitMQ with `etaWaitsIn: Redis`, a message with an eta waits in Redis, as one copy even if delivered twice, and stays there when the worker exits', async () => {
   const transport = openAmqp({ address: rabbit.address, name: 'test' });
   await transport.prepare({ queue: 'later' });
+  await scheduleInRedis(withBroker(redis.connection(), rabbit.url), 'later');
   const client = redis.client();
   const base = `${inFlightKeyPrefix(redis.connection().resultKeyPrefix, rabbit.address)}arp:eta:`;
   const worker = await startWorker({

@@ -18,11 +18,11 @@ import { startLaunched } from '../../support/launched-celery.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerOf, resultsOf } from '../../support/redis/clients.ts';
-import { durableRedis, redisFixture } from '../../support/redis/fixture.ts';
+import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 
 const app = join(import.meta.dirname, '../celery/periodic.py');
-const redis = redisFixture(() => durableRedis);
+const redis = redisFixture();
 const rabbit = rabbitFixture();
 const patiently = { timeout: 90_000, interval: 500 };
 const startMs = 10_000;
@@ -69,7 +69,7 @@ test.concurrent.for(['redis', 'rabbitmq'])(
   async (name, { expect, onTestFinished }) => {
     const connection = name === 'redis' ? redis.connection(1) : withBroker(redis.connection(2), rabbit.url);
     const space = await openTestNamespace(cluster.api, name, connection);
-    await space.create('TaskQueue', 'celery', {});
+    await space.create('TaskQueue', 'celery', { etaWaitsIn: 'Redis' });
     const autoscaling = { maxReplicas: 2, scaleDownDelay: '3s', startBeforeExpiry: false };
     const runtime = { runtime: 'Celery', image: 'shop:1', celery: { app: 'periodic', beat: {} }, concurrency: 1 };
     await space.create('WorkerPool', 'cpu', { queues: ['celery'], ...runtime, autoscaling });

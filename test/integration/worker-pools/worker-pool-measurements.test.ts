@@ -15,9 +15,8 @@ import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { type RunningRedis, startRedis } from '../../support/redis.ts';
-import { brokerKeysOf, brokerOf, resultKeysOf } from '../../support/redis/clients.ts';
+import { brokerKeysOf, brokerOf, resultKeysOf, scheduleInRedis } from '../../support/redis/clients.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
-import { durableRedis } from '../../support/redis/fixture.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 
 /** What the operator measures of pools in which real workers run. Their pods are simulated. */
@@ -33,7 +32,7 @@ let sent = 0;
 const workers: WorkerProcess[] = [];
 
 beforeAll(async () => {
-  [cluster, server] = await Promise.all([borrowCluster(), startRedis(durableRedis)]);
+  [cluster, server] = await Promise.all([borrowCluster(), startRedis()]);
   operator = await startTestOperator(cluster.chart);
   namespace = await openTestNamespace(cluster.api, 'measured', server.connection());
 });
@@ -252,6 +251,7 @@ describe.concurrent('a pool that starts pods ahead of expected work (`startAhead
   }) => {
     const connection = withBroker(server.connection(2), rabbit.url);
     const celery = { app: new URL('../celery/pods.py', import.meta.url).pathname, connection };
+    await scheduleInRedis(connection, 'mail');
     const worker = await startLaunched({ ...celery, podUid: 'earlier', queues: ['mail'] });
     try {
       const call = "app.send_task('add', [1, 2], queue='mail', countdown=1800)";
@@ -261,7 +261,7 @@ describe.concurrent('a pool that starts pods ahead of expected work (`startAhead
       await worker.stop(60_000);
     }
     const shop = await openTestNamespace(cluster.api, 'shop', connection);
-    await shop.create('TaskQueue', 'mail', {});
+    await shop.create('TaskQueue', 'mail', { etaWaitsIn: 'Redis' });
     const runtime = { runtime: 'Celery', image: 'shop:1', celery: { app: 'pods' }, concurrency: 1 };
     await shop.create('WorkerPool', 'mail', { queues: ['mail'], ...runtime, autoscaling });
     const decision = async () => (await statusOf('mail', shop)).lastDecision;

@@ -51,6 +51,11 @@ export function brokerKeysOf(connection: TestConnection): PrefixedKeys {
   return sharedClient(url, prefix);
 }
 
+/** Stores what the operator stores for `etaWaitsIn: Redis`, in a test that has no operator. */
+export async function scheduleInRedis(connection: TestConnection, queue: string): Promise<void> {
+  if (isOnRabbit(connection)) await brokerKeysOf(connection).sadd('arp:eta:trusted', queue);
+}
+
 /** Results, runs and records: `resultKeysOf(connection).get('celery-task-meta-ID')`. */
 export function resultKeysOf({ results, resultKeyPrefix = '' }: TestConnection): PrefixedKeys {
   return sharedClient(results, resultKeyPrefix);

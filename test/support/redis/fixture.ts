@@ -28,9 +28,6 @@ type FixtureOptions = RedisOptions & {
   readonly forOldCelery?: boolean;
 };
 
-/** A Redis to which delayed messages move from RabbitMQ. Unlike `appendOnly`, it does not wait for the disk. */
-export const durableRedis: RedisOptions = { settings: ['--appendonly', 'yes'] };
-
 /** Registers hooks that start and stop the server. Call it outside of tests, where hooks can be registered. */
 export function redisFixture(options: () => FixtureOptions = () => ({})): RedisFixture {
   let redis: RunningRedis;

@@ -11,7 +11,7 @@ const pool: ObservedPool = {
 };
 
 test.for([
-  { spec: {}, says: 'appendonly yes or a replica' },
+  { spec: {}, says: 'TaskQueue shop has no etaWaitsIn; with etaWaitsIn: Redis they need no pod' },
   { spec: { etaWaitsIn: 'Worker' }, says: 'TaskQueue shop has etaWaitsIn: Worker' },
 ] as const)('`why` says how to spare the pod that holds countdowns: $says', ({ spec, says }) => {
   const queue: ObservedQueue = {

@@ -129,7 +129,7 @@ async function createScaleToZeroPools(namespace: TestNamespace, python: string):
   const autoscaling = { maxReplicas: 1, scaleDownDelay: '2s' };
   const celery = { runtime: 'Celery', celery: { app: 'tasks', command: [python] } };
   for (const [pool, queue] of Object.entries(scaleToZeroQueues)) {
-    await namespace.create('TaskQueue', queue, {});
+    await namespace.create('TaskQueue', queue, { etaWaitsIn: 'Redis' });
     const runtime = pool === 'seldom-celery' ? celery : {};
     await namespace.create('WorkerPool', pool, { ...defaults, ...runtime, queues: [queue], autoscaling });
   }

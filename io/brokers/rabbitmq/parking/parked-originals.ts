@@ -1,4 +1,4 @@
-// While Redis is not known to keep its data, the operator's parker leaves the messages that it parks unacknowledged.
+// Unless a queue has `etaWaitsIn: Redis`, the operator's parker leaves the messages that it parks unacknowledged.
 // This class holds them. It acknowledges one when it has left its per-key queue, and republishes it if Redis has lost it.
 import { chunksOf } from '#core/base/chunks.ts';
 import { processTimers } from '../../../process-timers.ts';
