@@ -24,6 +24,7 @@ import { RememberedQueues } from './maintenance/retention/remembered-queues.ts';
 import { runJobs } from './maintenance/run-jobs.ts';
 import { CanvasRunRegistry } from './canvas-runs/canvas-run-registry.ts';
 import { QueueImages } from './observed/queue-images.ts';
+import { PoolConfigurations } from './observed/releases/pool-configurations.ts';
 import { QueueReleases } from './observed/releases/queue-releases.ts';
 import { ProbedPools } from './observed/probed-pools.ts';
 import { CanvasQueueLimits } from './observed/canvas-queue-limits.ts';
@@ -177,6 +178,7 @@ function engineOptionsOf(
 ): Omit<EngineRegistryOptions, 'isLeading'> {
   const { config, reflectors, timers, ports } = shared;
   const memoryBudgets = memoryLimitsFor(config.memoryBytes);
+  const configurations = new PoolConfigurations(shared);
   const capacity = new LiveCapacity({ reflectors, readingOf: (ref) => depths.get(ref), nowMs: () => timers.nowMs() });
   return {
     ...shared,
@@ -188,7 +190,7 @@ function engineOptionsOf(
     capacityOf: ({ ref }, queue) => capacity.capacityOf(ref, queue),
     isMoving: (ref, queue) => isMoving(reflectors, ref, queue),
     imagesIn: (namespace) => new QueueImages(namespace, reflectors),
-    releasesIn: (namespace) => new QueueReleases(namespace, reflectors),
+    releasesIn: (namespace) => new QueueReleases(namespace, reflectors, configurations),
     connectionOf: (ref) => {
       const state = connections.get(ref);
       return state.state === 'Ready' ? state.connection : undefined;

@@ -27,7 +27,7 @@ export async function readLocalRelease({ modules, python }: TaskSources, replays
   for (const file of [...new Set(files)].toSorted())
     hash.update(`\0${file}\0`).update(await readFile(file).catch(String));
   const release = hash.digest('hex').slice(0, 16);
-  return { current: () => release, ofWorker: () => (replays ? undefined : release) };
+  return { current: () => Promise.resolve({ release }), ofWorker: () => Promise.resolve(replays ? {} : { release }) };
 }
 
 async function moduleFilesOf(paths: readonly string[]): Promise<readonly string[]> {

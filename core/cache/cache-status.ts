@@ -24,6 +24,8 @@ export interface CacheObservations {
   readonly waitsFor: ReadonlyMap<number, string>;
   /** False while `waitsFor` may be incomplete, because this operator has only just resumed the run. */
   readonly knowsWaits: boolean;
+  /** Why a lookup could not hit, if that needs the user. */
+  readonly problem?: string | undefined;
 }
 
 interface Hits {
@@ -110,7 +112,7 @@ export function withCacheStatus(
     };
   });
   const totals = totalsOf(view.plan, hits);
-  const added = statesWithTaskCounts.has(status.state) ? formatCacheSuffix(totals, steps) : '';
+  const added = statesWithTaskCounts.has(status.state) ? formatCacheSuffix(totals, steps) + formatProblem(cache) : '';
   const conditions = (status.conditions ?? []).map((each) => ({ ...each, message: each.message + added }));
   return { ...status, steps, conditions, ...totals };
 }
@@ -149,6 +151,10 @@ function formatCacheSuffix({ cached, cachedByOtherImage }: Totals, steps: readon
   return (
     `${hits}; ${plainLine(name ?? task ?? path)} is waiting for the result of an identical call in Workflow ` + waitsFor
   );
+}
+
+function formatProblem(cache: CacheObservations | undefined): string {
+  return cache?.problem === undefined ? '' : `; the cache was not used because ${plainLine(cache.problem)}`;
 }
 
 /** The status rows that count a step. A task inside a map is counted in the row of every enclosing map. */

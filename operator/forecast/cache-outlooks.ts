@@ -31,9 +31,10 @@ export async function cacheOutlooksOf(run: KeyedRun, cache: RunsCache): Promise<
     key: keys.get(at),
   }));
   const entries = queries.length === 0 ? [] : await cache.store.peek(queries);
+  const codes = await Promise.all(tasks.map(({ route }) => servingCodeOf(cache, route)));
   return new Map(
     tasks.map((task, index) => {
-      const untilMs = usableUntilMs(task, entries[index], servingCodeOf(cache, task.route).release);
+      const untilMs = usableUntilMs(task, entries[index], codes[index]?.release);
       return [task.at, { untilMs, isExact: keys.get(task.at) !== undefined }];
     }),
   );

@@ -7,6 +7,7 @@ import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Route } from '#operator/engine/ports/route.ts';
 import type { Deployment, Pod } from '#operator/observed/observed-objects.ts';
 import { poolKeyOf, type Reflectors } from '#operator/observed/reflectors.ts';
+import type { Configuration } from '#operator/observed/releases/pool-configurations.ts';
 import { QueueReleases } from '#operator/observed/releases/queue-releases.ts';
 import { templateHashOf } from '#operator/observed/releases/release.ts';
 import { CountingReflector, fakeReflectorsOf } from '../support/fixtures/fake-reflectors.ts';
@@ -27,7 +28,8 @@ async function open() {
     deployments: new CountingReflector<Deployment>(() => []),
     pods: new CountingReflector<Pod>((pod) => [poolKeyOf(pod)]),
   };
-  const releases = new QueueReleases('n', seen as unknown as Reflectors);
+  const configurations = { of: (): Promise<Configuration> => Promise.resolve({ digest: '' }) };
+  const releases = new QueueReleases('n', seen as unknown as Reflectors, configurations);
   const engine = await world.engine({ cache: { ...world.ports().cache, releases } });
   let versions = 0;
   const metadataOf = (name: string) => ({ name, namespace: 'n', uid: name, resourceVersion: String((versions += 1)) });
@@ -63,7 +65,7 @@ async function open() {
   };
   release(first);
   startPod('old');
-  return { world, seen, route, edit, release, startPod, stopPod, start, work, run };
+  return { world, seen, configurations, route, edit, release, startPod, stopPod, start, work, run };
 }
 
 test('a sent canvas keeps `sameImage: false` when it is stored', () => {
@@ -106,6 +108,21 @@ describe('a cached result', () => {
     release(second);
     startPod('new');
     expect(await run('new', spec)).toBe(pod);
+  });
+
+  test.each([
+    [{}, 'new'],
+    [{ version: '1' }, 'old'],
+    [{ sameImage: false }, 'old'],
+  ])('with %j comes from the %s pod after a change of configuration, or while that is unknown', async (policy, pod) => {
+    for (const next of [{ digest: 'edited' }, { problem: 'forbidden' }]) {
+      const { configurations, startPod, run } = await open();
+      const spec = { ...price, cache: { ...cache, ...policy } };
+      await run('old', spec);
+      configurations.of = () => Promise.resolve(next);
+      startPod('new');
+      expect(await run('new', spec)).toBe(pod);
+    }
   });
 
   test('is used while its pool has no pods or is paused, but not once the pool has been edited', async () => {

@@ -19,7 +19,7 @@ export const cacheSchema = z.strictObject(
       .boolean('must be true or false')
       .exactOptional()
       .describe(
-        "Ignore cached results from other releases of the queue's pools. The default is true without a version.",
+        "Ignore cached results from other releases or configurations of the queue's pools. The default is true without a version.",
       ),
   },
   'must be an object, such as {ttl: 24h}',

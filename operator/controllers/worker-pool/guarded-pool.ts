@@ -2,13 +2,12 @@
 import { isMemoryDeath } from '#core/deaths/death-cause.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
-import { launcherConfigMapName } from '../../desired/launcher-config-map.ts';
 import { lastRestartOf } from '../../desired/quota-rollout.ts';
 import { containerEndsOf } from '../../observed/diagnoses/container-terminations.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 import { releaseOfPod, releaseOfTemplate, templateHashOf } from '../../observed/releases/release.ts';
-import { sourcesIn } from '../../observed/releases/template-sources.ts';
+import { appSourcesOf } from '../../observed/releases/template-sources.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
 import { isLivePod, workerContainerOf } from '../../observed/workers/pod-facts.ts';
 import type { PoolObservation } from './pool-observation.ts';
@@ -19,7 +18,7 @@ const crashLoop = { maxRunMs: 60_000, maxBackoffMs: 360_000 };
 
 export function guardedPoolOf(
   pool: WorkerPool,
-  { deployment, queues }: PoolObservation,
+  { deployment }: PoolObservation,
   reflectors: Reflectors,
   nowMs: number,
 ): Omit<GuardedPool, 'image' | 'restoreProblem'> {
@@ -29,10 +28,7 @@ export function guardedPoolOf(
     metadata.name === name || !status?.releaseHealth ? [] : { pool: metadata.name, health: status.releaseHealth },
   );
   if (deployment === undefined) return { siblings, restartedAt: undefined };
-  // The operator adds the connection and the launcher, which belong to no release.
-  const added = [queues.ok && queues.value.ref.name, launcherConfigMapName(pool)];
-  const read = sourcesIn(deployment.spec?.template?.spec).filter((source) => !added.includes(source.name));
-  const sources = [...new Set(read.map((source) => `${source.kind} ${source.name}`))];
+  const sources = appSourcesOf(deployment).map((source) => `${source.kind} ${source.name}`);
   const pods = reflectors.pods.group(keyOf(pool)).filter((pod) => releaseOfPod(pod, deployment) === release);
   return {
     siblings,

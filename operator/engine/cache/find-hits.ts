@@ -1,11 +1,12 @@
 // Looks up a run's due tasks in the result cache, and stores each hit as the task's Celery result, so that the task
 // need not run.
+import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
 import { otherImageOf } from '#core/cache/entry-images.ts';
-import { isOfRelease } from '#core/cache/entry-release.ts';
+import { endsWithRelease, isOfRelease } from '#core/cache/entry-release.ts';
 import { neutralizeReferences, hasListParts, hasReference } from '#core/celery/values/large-value.ts';
 import { joinListItems } from '#core/celery/values/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
@@ -39,13 +40,14 @@ export async function findHits(
   run: CachingRun,
   calls: readonly CallWithKey[],
   ports: CachePorts,
-): Promise<{ readonly hits: readonly Hit[]; readonly misses: readonly CallWithKey[] }> {
+): Promise<{ readonly hits: readonly Hit[]; readonly misses: readonly CallWithKey[]; readonly problem?: string }> {
   const codes = new Map<string | undefined, ServingCode>();
-  const requested = calls.map((call) => {
-    const code = codes.get(call.route?.taskQueue) ?? servingCodeOf(ports.cache, call.route);
+  const requested: { call: CallWithKey; wants: EntryRequirements }[] = [];
+  for (const call of calls) {
+    const code = codes.get(call.route?.taskQueue) ?? (await servingCodeOf(ports.cache, call.route));
     codes.set(call.route?.taskQueue, code);
-    return { call, wants: entryRequirementsOf(run, call, code) };
-  });
+    requested.push({ call, wants: entryRequirementsOf(run, call, code) });
+  }
   const lookups = requested.flatMap(({ call, wants }) => lookupsOf(call, wants));
   const replies = usableEntries(run, lookups, ports);
   const hits: Hit[] = [];
@@ -58,7 +60,8 @@ export async function findHits(
     else hits.push(hitOf(call, found, wants));
     length += found?.result.length ?? 0;
   }
-  return { hits, misses };
+  const hindered = requested.find(({ call, wants }) => wants.problem !== undefined && endsWithRelease(call.policy));
+  return { hits, misses, ...defined({ problem: hindered?.wants.problem }) };
 }
 
 /** The lookups for a call: its key, or the key of each item of a chunk or batch. */

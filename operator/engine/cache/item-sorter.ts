@@ -80,7 +80,7 @@ export class ItemSorter {
     for (const slot of this.#maps.keys()) if (maps.has(slot)) this.#maps.delete(slot);
     this.#lacking.clear();
     const batch: LookupBatch = { portions: [], keys: 0, characters: 0 };
-    for (const slot of this.#waiting()) if (hasCapacity(batch)) this.#tryToGather(slot, batch);
+    for (const slot of this.#waiting()) if (hasCapacity(batch)) await this.#tryToGather(slot, batch);
     const lookups = batch.portions.flatMap((portion) => lookupsOf(portion, portion.wants));
     const replies = usableEntries(this.#run, lookups, this.#ports);
     for (const portion of batch.portions) await this.#sortMemberItems(portion, replies);
@@ -115,9 +115,9 @@ export class ItemSorter {
     return settings.noCache === true || found?.map.chunk === 1 ? undefined : found;
   }
 
-  #tryToGather(slot: number, batch: LookupBatch): void {
+  async #tryToGather(slot: number, batch: LookupBatch): Promise<void> {
     try {
-      if (this.#gather(slot, batch)) return;
+      if (await this.#gather(slot, batch)) return;
     } catch (error) {
       if (error instanceof TextsLeft) {
         this.#lacking.add(slot);
@@ -131,7 +131,7 @@ export class ItemSorter {
   }
 
   /** Adds the next items of a map to this pass's lookups. Returns false if they have no entries of their own. */
-  #gather(slot: number, batch: LookupBatch): boolean {
+  async #gather(slot: number, batch: LookupBatch): Promise<boolean> {
     const { view } = this.#run;
     const cached = this.#itemsOf(this.#stepAt(slot));
     if (cached === undefined) return false;
@@ -146,7 +146,7 @@ export class ItemSorter {
       newKeyPrefixes: new Set<number>(),
     };
     this.#maps.set(slot, of);
-    const wants = entryRequirementsOf(this.#run, task, servingCodeOf(this.#ports.cache, route));
+    const wants = entryRequirementsOf(this.#run, task, await servingCodeOf(this.#ports.cache, route));
     for (let next = of.sorted; next < of.groups.length && hasCapacity(batch);) {
       const indexes = itemIndexes(map, undefined, next / (map.chunk ?? 1), all.count);
       const { keys, characters } = keysOfItems(this.#run, task, textsOfItems(all, indexes));

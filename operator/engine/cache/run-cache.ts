@@ -38,6 +38,7 @@ export class RunCache implements CacheObservations {
   readonly otherImages = new Map<number, string>();
   readonly waitsFor = new Map<number, string>();
   knowsWaits = false;
+  problem: string | undefined;
   readonly #run: CachingRun;
   readonly #ports: CachePorts;
   readonly #caller: Caller;
@@ -148,7 +149,8 @@ export class RunCache implements CacheObservations {
     this.#lacksTexts = needs.length > 0;
     const lookups = settings.noCache === true ? [] : this.#due.beginLookups();
     if (lookups.length === 0) return seen;
-    const { hits, misses } = await findHits(this.#run, lookups, this.#ports);
+    const { hits, misses, problem = this.problem } = await findHits(this.#run, lookups, this.#ports);
+    this.problem = problem;
     this.#due.markMissed(misses);
     this.#hits = hits;
     const successes = hits.map(({ at, step, member, result, otherImage }) => {
@@ -200,12 +202,13 @@ export class RunCache implements CacheObservations {
     const { view, settings } = this.#run;
     const { cache, telemetry } = this.#ports;
     const sent = published.flatMap(({ at }) => this.#due.take(at) ?? []);
-    const entries = seen.flatMap((each) => this.#entriesOf(each));
+    const computed = seen.flatMap((each) => this.#entriesOf(each) ?? []);
     const over = landed.flatMap((at) => this.#sent.get(at) ?? []);
     for (const call of sent) this.#beginCall(call);
     const hits = this.#hits.filter(({ at }) => isCachedAt(view.state.slots, at));
     this.#hits = [];
     await storeHits(this.#run, hits, this.#ports);
+    const entries = (await Promise.all(computed)).flat();
     const kept = await storeEntries(cache.store, entries);
     for (const call of over) if (this.#sent.get(call.at) === call) this.#endCall(call.at);
     for (const { step, workflow, otherImage } of hits) {
@@ -264,13 +267,13 @@ export class RunCache implements CacheObservations {
   }
 
   /** The cache entries for a success. Only the attempt in flight is known to have had the arguments of its keys. */
-  #entriesOf(seen: Observation): readonly NewEntry[] {
+  #entriesOf(seen: Observation): Promise<readonly NewEntry[]> | undefined {
     const { plan, state } = this.#run.view;
     // A task that changed its own canvas did more than return a value.
-    if (seen.seen !== 'Succeeded' || 'cleared' in seen || 'added' in seen) return [];
+    if (seen.seen !== 'Succeeded' || 'cleared' in seen || 'added' in seen) return undefined;
     const call = this.#sent.get(taskSlotOf(plan, state.maps, seen) ?? -1);
     const isAccepted = call?.attempt === seen.attempt && slotStateAt(state.slots, call.at) === 'Succeeded';
-    return isAccepted ? entriesOf(this.#run, call, seen, this.#ports) : [];
+    return isAccepted ? entriesOf(this.#run, call, seen, this.#ports) : undefined;
   }
 
   /** The state slots of the cached calls in flight whose keys are not known. */
@@ -333,19 +336,19 @@ class GroupedMapGate {
 }
 
 /** Returns the cache entries for a call that succeeded: one, or one for each item of a chunk or batch. */
-function entriesOf(
+async function entriesOf(
   run: CachingRun,
   call: KeyedCall,
   { result: whole, worker }: Extract<Observation, { seen: 'Succeeded' }>,
   { cache }: CachePorts,
-): readonly NewEntry[] {
+): Promise<readonly NewEntry[]> {
   const keys = entryKeysOf(call);
   const results = call.items === undefined ? [whole] : listItems(whole);
   if (results?.length !== keys.length) return [];
   const { version, ttlMs } = call.policy;
   const taskQueue = call.route?.taskQueue;
   const images = cache.images?.possible(taskQueue, worker) ?? [];
-  const release = cache.releases === undefined ? '' : cache.releases.ofWorker(taskQueue, worker);
+  const { release } = (await cache.releases?.ofWorker(taskQueue, worker)) ?? { release: '' };
   const made = { task: call.step.task, version, workflow: run.settings.run.name, ...defined({ release }) };
   const origin = images.length === 0 ? made : { ...made, images };
   return results.flatMap((result, at) => {

@@ -3,7 +3,7 @@
 import { chunksOf } from '#core/base/chunks.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
-import { acceptsRelease } from '#core/cache/entry-release.ts';
+import { acceptsRelease, type KnownRelease } from '#core/cache/entry-release.ts';
 import type { TaskStep } from '#core/canvas/plan.ts';
 import { tasksReadByConditions } from '#core/canvas/read-values.ts';
 import { storedReferences } from '#core/celery/values/large-value.ts';
@@ -21,12 +21,8 @@ export interface CacheLookup {
 }
 
 /** The conditions under which a task can use an entry. */
-export interface EntryRequirements {
+export interface EntryRequirements extends ServingCode {
   readonly maxAgeMs: number;
-  /** The images of the pools that would run the task. */
-  readonly images: readonly string[];
-  /** The release that would run the task. Undefined if that is not known. */
-  readonly release: string | undefined;
   /**
    * Whether the task could return this result in the current run. A condition, for example, cannot read a large value.
    */
@@ -36,15 +32,14 @@ export interface EntryRequirements {
 /** How many large values are checked for existence concurrently. */
 const valueCheckConcurrency = 32;
 
-/** The code that would run a task. */
-export type ServingCode = Pick<EntryRequirements, 'images' | 'release'>;
+/** The release that would run a task, and the images of its pools. */
+export interface ServingCode extends KnownRelease {
+  readonly images: readonly string[];
+}
 
-export function servingCodeOf({ images, releases }: CachePorts['cache'], route: CachedRoute | undefined): ServingCode {
+export async function servingCodeOf({ images, releases }: CachePorts['cache'], route?: CachedRoute): Promise<ServingCode> {
   const taskQueue = route?.taskQueue;
-  return {
-    images: images?.wanted(taskQueue) ?? [],
-    release: releases === undefined ? '' : releases.current(taskQueue),
-  };
+  return { images: images?.wanted(taskQueue) ?? [], ...((await releases?.current(taskQueue)) ?? { release: '' }) };
 }
 
 export function entryRequirementsOf(

@@ -1,5 +1,6 @@
 // The interfaces through which the run engine reaches the outside: run store, result store, cache, broker, clock and
 // log. The operator passes Redis-backed ones; `arpeggio run` and the tests pass in-memory ones.
+import type { KnownRelease } from '#core/cache/entry-release.ts';
 import type { CacheLimits } from '#core/cache/cache-entry.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
@@ -49,12 +50,12 @@ export interface RunsCache {
   readonly releases?: TaskReleases | undefined;
 }
 
-/** Identifies the code and variables that serve a TaskQueue, by the TaskQueue's name. Undefined means unknown. */
+/** Identifies the code and configuration that serve a TaskQueue, by the TaskQueue's name. */
 export interface TaskReleases {
   /** The release that would run a task now. */
-  current(taskQueue: string | undefined): string | undefined;
+  current(taskQueue: string | undefined): Promise<KnownRelease>;
   /** The release of the worker that has just ended a task. */
-  ofWorker(taskQueue: string | undefined, worker: string | undefined): string | undefined;
+  ofWorker(taskQueue: string | undefined, worker: string | undefined): Promise<KnownRelease>;
 }
 
 /** Looks up the container images that serve a TaskQueue, by the TaskQueue's name. */

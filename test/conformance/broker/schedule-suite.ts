@@ -69,7 +69,8 @@ async function openLab(redis: RedisFixture, url: string) {
   };
   const releaseUntil = (expected: object): Promise<void> =>
     expect.poll(() => schedule.release([queue]).then(counts), within).toEqual(expected);
-  const keysLeft = (): Promise<string[]> => client.keys(`${prefix}arp:eta:*`);
+  const keysLeft = async (): Promise<string[]> =>
+    (await client.keys(`${prefix}arp:eta:*`)).filter((key) => !key.endsWith(':trusted'));
   return { queue, broker, schedule, send, claim, store, later, counts, releaseUntil, keysLeft };
 }
 

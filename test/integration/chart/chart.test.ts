@@ -147,6 +147,7 @@ describe('the installed chart', () => {
     'list replicasets.apps',
     'get secrets',
     'create configmaps',
+    'get configmaps',
     'create events.events.k8s.io',
   ])('gives the operator the RBAC permission to %s', async (words) => {
     expect(await mayI(words, operator)).toBe(true);
@@ -180,7 +181,7 @@ describe('the installed chart', () => {
     'get nodes',
     'patch namespaces',
     'patch customresourcedefinitions.apiextensions.k8s.io',
-    'get configmaps',
+    'list configmaps',
     'patch configmaps',
     'delete configmaps',
     'create leases.coordination.k8s.io',

@@ -57,10 +57,11 @@ test('no container image is reported for a queue that no worker pool serves', ()
   ]);
 });
 
-test('the image and the release of a cached result are found without reading other pods, or the pools of other queues', () => {
+test('the image and the release of a cached result are found without reading other pods, or the pools of other queues', async () => {
   const observed = observedWith({ first: 'app:2', second: 'app:2' });
   const reflectors = observed as unknown as Reflectors;
   expect(new QueueImages('ml', reflectors).possible('gpu', 'celery@first')).toEqual(['app:2']);
-  expect(new QueueReleases('ml', reflectors).ofWorker('gpu', 'celery@first')).toBeDefined();
+  const releases = new QueueReleases('ml', reflectors, { of: () => Promise.resolve({ digest: '' }) });
+  expect(await releases.ofWorker('gpu', 'celery@first')).toHaveProperty('release');
   expect({ pods: observed.pods.handedOut, pools: observed.workerPools.handedOut }).toEqual({ pods: 0, pools: 2 });
 });

@@ -1,0 +1,1 @@
+export const embed = (text: string): string => `${text}:${process.env['MODEL'] ?? ''}`;
