@@ -55,11 +55,11 @@ rules:
   - apiGroups: [""]
     resources: [services]
     verbs: [list]
-  # The launcher that the pods of a Celery pool mount. It is garbage-collected with its pool. Before an undo, a dry run
-  # shows whether the ConfigMaps of the old pods still exist.
+  # The launcher that the pods of a Celery pool mount. It is garbage-collected with its pool. Those that a pool's template
+  # names are read one by one: to end cached results when their data changes, and to see that they exist before an undo.
   - apiGroups: [""]
     resources: [configmaps]
-    verbs: [create]
+    verbs: [get, create]
   # Only annotations are patched: which pods are idle and are removed first, and which a cluster autoscaler may evict.
   - apiGroups: [""]
     resources: [pods]
@@ -68,7 +68,7 @@ rules:
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get]
-  # By name, one by one, and used only if it is a connection. Listing would mean reading them all.
+  # By name, one by one: connections, and those of a pool's template as for ConfigMaps. Listing would mean reading them all.
   - apiGroups: [""]
     resources: [secrets]
     {{- with .Values.rbac.secretNames }}
