@@ -211,7 +211,7 @@ spec:
                       description: Only cached results of the same version are used. They outlast releases, so change it when the code or data of the task change.
                       x-kubernetes-preserve-unknown-fields: true
                     sameImage:
-                      description: Ignore cached results from other releases of the queue's pools. The default is true without a version.
+                      description: Ignore cached results from other releases or configurations of the queue's pools. The default is true without a version.
                       type: boolean
                       nullable: true
                   required:
@@ -729,7 +729,7 @@ spec:
                           sameImage:
                             type: boolean
                             nullable: true
-                            description: Ignore cached results from other releases of the queue's pools.
+                            description: Ignore cached results from other releases or configurations of the queue's pools.
                         required:
                           - ttl
                         nullable: true

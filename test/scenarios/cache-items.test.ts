@@ -172,7 +172,10 @@ describe('the container image that computed a cached result', () => {
     const ofEngine = {
       ...world.ports().cache,
       images: { wanted: () => images.wanted, possible: () => images.running },
-      releases: { current: () => Promise.resolve({ release: images.wanted.join() }), ofWorker: () => Promise.resolve({ release: images.running.join() }) },
+      releases: {
+        current: () => Promise.resolve({ release: images.wanted.join() }),
+        ofWorker: () => Promise.resolve({ release: images.running.join() }),
+      },
     };
     return { world, images, ofEngine, engine: await world.engine({ cache: ofEngine }) };
   }

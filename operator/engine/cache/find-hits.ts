@@ -41,13 +41,7 @@ export async function findHits(
   calls: readonly CallWithKey[],
   ports: CachePorts,
 ): Promise<{ readonly hits: readonly Hit[]; readonly misses: readonly CallWithKey[]; readonly problem?: string }> {
-  const codes = new Map<string | undefined, ServingCode>();
-  const requested: { call: CallWithKey; wants: EntryRequirements }[] = [];
-  for (const call of calls) {
-    const code = codes.get(call.route?.taskQueue) ?? (await servingCodeOf(ports.cache, call.route));
-    codes.set(call.route?.taskQueue, code);
-    requested.push({ call, wants: entryRequirementsOf(run, call, code) });
-  }
+  const requested = await withRequirements(run, calls, ports);
   const lookups = requested.flatMap(({ call, wants }) => lookupsOf(call, wants));
   const replies = usableEntries(run, lookups, ports);
   const hits: Hit[] = [];
@@ -62,6 +56,17 @@ export async function findHits(
   }
   const hindered = requested.find(({ call, wants }) => wants.problem !== undefined && endsWithRelease(call.policy));
   return { hits, misses, ...defined({ problem: hindered?.wants.problem }) };
+}
+
+async function withRequirements(run: CachingRun, calls: readonly CallWithKey[], { cache }: CachePorts) {
+  const codes = new Map<string | undefined, ServingCode>();
+  const requested: { call: CallWithKey; wants: EntryRequirements }[] = [];
+  for (const call of calls) {
+    const code = codes.get(call.route?.taskQueue) ?? (await servingCodeOf(cache, call.route));
+    codes.set(call.route?.taskQueue, code);
+    requested.push({ call, wants: entryRequirementsOf(run, call, code) });
+  }
+  return requested;
 }
 
 /** The lookups for a call: its key, or the key of each item of a chunk or batch. */

@@ -37,7 +37,10 @@ export interface ServingCode extends KnownRelease {
   readonly images: readonly string[];
 }
 
-export async function servingCodeOf({ images, releases }: CachePorts['cache'], route?: CachedRoute): Promise<ServingCode> {
+export async function servingCodeOf(
+  { images, releases }: CachePorts['cache'],
+  route?: CachedRoute,
+): Promise<ServingCode> {
   const taskQueue = route?.taskQueue;
   return { images: images?.wanted(taskQueue) ?? [], ...((await releases?.current(taskQueue)) ?? { release: '' }) };
 }

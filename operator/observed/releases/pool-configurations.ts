@@ -14,7 +14,7 @@ import { appSourcesOf, readSource, type TemplateSource } from './template-source
 const maxAgeMs = 2_000;
 
 interface Deps {
-  readonly client: KubeClient;
+  readonly client: Pick<KubeClient, 'call'>;
   readonly reflectors: Pick<Reflectors, 'deployments' | 'pods'>;
   readonly sealKeys: Pick<SealKeys, 'load'>;
   readonly nowMs: () => number;
@@ -77,9 +77,15 @@ export class PoolConfigurations {
       const digest = hmac.update(text).digest('hex');
       const writtenAtMs = Math.max(...found.map((each) => each?.writtenAtMs ?? 0));
       const digestOf = (pod: Pod): string => (Math.min(...startTimesOf(pod)) > writtenAtMs ? digest : '');
-      return { digest, starts: new Map(pods.map((pod) => [startIdOf(pod), known.get(startIdOf(pod)) ?? digestOf(pod)])) };
+      return {
+        digest,
+        starts: new Map(pods.map((pod) => [startIdOf(pod), known.get(startIdOf(pod)) ?? digestOf(pod)])),
+      };
     } catch (error) {
-      return { problem: `the operator cannot compare a pool's ConfigMaps and Secrets: ${errorText(error)}`, starts: known };
+      return {
+        problem: `the operator cannot compare a pool's ConfigMaps and Secrets: ${errorText(error)}`,
+        starts: known,
+      };
     }
   }
 }

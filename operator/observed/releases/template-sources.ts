@@ -64,11 +64,13 @@ interface SourceObject {
 }
 
 /** Undefined if the object does not exist. `writtenAtMs` is the last write by anyone who manages a part of its data. */
-export async function readSource(client: KubeClient, namespace: string, { kind, name }: TemplateSource) {
+export async function readSource(client: Pick<KubeClient, 'call'>, namespace: string, { kind, name }: TemplateSource) {
   const path = objectPath(kind === 'Secret' ? resources.secrets : resources.configMaps, { namespace, name });
   try {
     const { metadata, data, binaryData } = JSON.parse(await client.call({ method: 'GET', path })) as SourceObject;
-    const writes = metadata.managedFields?.filter(({ fieldsV1 = {} }) => /f:(binary|string)?data/i.test(Object.keys(fieldsV1).join()));
+    const writes = metadata.managedFields?.filter(({ fieldsV1 = {} }) =>
+      /f:(binary|string)?data/i.test(Object.keys(fieldsV1).join()),
+    );
     const times = [metadata.creationTimestamp, ...(writes ?? []).flatMap(({ time }) => time ?? [])];
     return { data: [data, binaryData], writtenAtMs: Math.max(...times.map(Date.parse)) };
   } catch (error) {

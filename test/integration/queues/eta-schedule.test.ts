@@ -33,10 +33,7 @@ interface Kind {
 
 /** A client and a pod on this queue, with a database of their own. */
 function lab({ broker, release, pool }: Kind, queue: string, db: number) {
-  const connection = forRelease(
-    release,
-    withBroker(redis.connection(db), broker === 'redis' ? undefined : rabbit.url),
-  );
+  const connection = forRelease(release, withBroker(redis.connection(db), broker === 'redis' ? undefined : rabbit.url));
   const client = redis.client({ db });
   const options = { app, connection, ...(pool === 'gevent' ? { requirements: withGreenPools } : { release }) };
   const python = (...lines: string[]): Promise<string> =>

@@ -44,7 +44,7 @@ test('a cached result ends when the data of a ConfigMap or Secret of its pool ch
       return items.find((pod) => pod.status?.phase === 'Running' && pod.metadata.deletionTimestamp === undefined);
     }, within);
     const env = { ARPEGGIO_POD_NAME: metadata.name, ARPEGGIO_POD_NAMESPACE: name, MODEL: model };
-    const worker = await startWorker({ connection, tasks, queues: 'default', podUid: metadata.uid, env });
+    const worker = await startWorker({ connection, tasks, queues: 'default', podUid: metadata.uid ?? '', env });
     onTestFinished(() => worker.stop('SIGKILL').then(() => undefined));
     return async (): Promise<void> => {
       await Promise.all([worker.stop('SIGTERM'), untilNextSecond()]);

@@ -279,7 +279,7 @@ spec:
                       maxLength: 255
                       nullable: true
                     sameImage:
-                      description: Ignore cached results from other releases of the queue's pools. The default is true without a version.
+                      description: Ignore cached results from other releases or configurations of the queue's pools. The default is true without a version.
                       type: boolean
                       nullable: true
                   required:
@@ -1080,7 +1080,7 @@ spec:
                           sameImage:
                             type: boolean
                             nullable: true
-                            description: Ignore cached results from other releases of the queue's pools.
+                            description: Ignore cached results from other releases or configurations of the queue's pools.
                         required:
                           - ttl
                         nullable: true

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
+import type { KubeRequest } from '#io/kube/client.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { buildConnectionVolume } from '#operator/desired/connection-volume.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
@@ -26,7 +26,7 @@ function open(volumes: readonly object[] = [...own, { name: 'settings', configMa
   };
   const deployment = { spec: { template: { spec: { volumes } } } };
   const configurations = new PoolConfigurations({
-    client: { call } as KubeClient,
+    client: { call },
     reflectors: { deployments: { get: () => deployment }, pods: { group: () => pods } } as unknown as Reflectors,
     sealKeys: { load: () => Promise.resolve(Buffer.from(world.key)) },
     nowMs: () => world.nowMs,
