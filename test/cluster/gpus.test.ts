@@ -64,10 +64,9 @@ const mount = (subPath: string, mountPath: string) => ({ name: 'node', mountPath
 const libraries = ['libcuda.so', 'libnvidia-ml.so'];
 const layouts = {
   GKE: [mount('driver', '/usr/local/nvidia')],
-  'the GPU Operator': [
-    ...libraries.map((name) => mount(`driver/lib64/${name}.1`, `/usr/lib/${archOf()}-linux-gnu/${name}.1`)),
-    mount('driver/bin/nvidia-smi', '/usr/bin/nvidia-smi'),
-  ],
+  'the GPU Operator': libraries.map((name) =>
+    mount(`driver/lib64/${name}.1`, `/usr/lib/${archOf()}-linux-gnu/${name}.1`),
+  ),
   // As on k3s without `runtimeClassName`.
   none: [],
 };

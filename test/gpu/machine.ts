@@ -25,7 +25,6 @@ export async function gpuMachine(requirements = withGreenPools): Promise<GpuMach
   const env = {
     GPU_STAND_IN: state,
     LD_LIBRARY_PATH: join(driver, 'lib64'),
-    PATH: [join(driver, 'bin'), process.env['PATH']].join(delimiter),
     PYTHONPATH: [process.env['PYTHONPATH'], join(import.meta.dirname, 'stand-in')].join(delimiter),
   };
   return { python, env };

@@ -124,9 +124,8 @@ export async function gpuRuns(lab: ConnectionLab): Promise<void> {
   const pod = await podOf(lab.cluster.api, 'gpu');
   const settings = pod.spec.containers[0].env?.find(({ name }) => name === 'ARPEGGIO_GPUS')?.value ?? '';
   const variables = {
-    ARPEGGIO_GPUS: JSON.stringify({ ...(JSON.parse(settings) as object), smiSampleMs: 200 }),
+    ARPEGGIO_GPUS: JSON.stringify({ ...(JSON.parse(settings) as object), sampleMs: 200 }),
     GPU_STAND_IN: join(folder, 'state'),
-    PATH: `${join(driver, 'bin')}:${process.env['PATH']}`,
     LD_LIBRARY_PATH: join(driver, 'lib64'),
   };
   const worker = await serveImage(lab, 'gpu', 'shop:1', { variables });

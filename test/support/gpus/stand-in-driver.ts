@@ -11,15 +11,14 @@ const needs = { program: 'go', from: 'https://go.dev/dl' };
 const version = '570.133.20';
 
 /**
- * Resolves to a folder with the layout of GKE's `/usr/local/nvidia`: the libraries in `lib64`, and `bin/nvidia-smi`. They
- * support CUDA 12.8. `compat` has a forward-compatibility package for CUDA 13.
+ * Resolves to a folder with the layout of GKE's `/usr/local/nvidia`: the libraries in `lib64` support CUDA 12.8.
+ * `compat` has a forward-compatibility package for CUDA 13.
  */
 export function standInDriver(): Promise<string> {
   const driver = join(sources, 'driver.c');
-  const smi = join(sources, 'nvidia-smi.c');
   return cachedInstall({
     name: 'stand-in-driver',
-    files: [...pins, driver, smi],
+    files: [...pins, driver],
     needs,
     install: async (folder) => {
       const module = await runCommand('go', ['mod', 'download', '-json', 'github.com/NVIDIA/go-nvml'], {
@@ -27,7 +26,7 @@ export function standInDriver(): Promise<string> {
       });
       const headers = join((JSON.parse(module) as { Dir: string }).Dir, 'pkg/nvml');
       const compile = (...args: string[]) => runCommand('cc', ['-Wall', '-Werror', `-I${headers}`, ...args]);
-      for (const name of ['lib64', 'bin', 'compat']) {
+      for (const name of ['lib64', 'compat']) {
         rmSync(join(folder, name), { recursive: true, force: true });
         mkdirSync(join(folder, name));
       }
@@ -45,8 +44,6 @@ export function standInDriver(): Promise<string> {
         symlinkSync(`${name}.${version}`, `${path}.1`);
       }
       await compile('-shared', '-fPIC', '-DCUDA_VERSION=13000', '-o', join(folder, 'compat/libcuda.so.1'), driver);
-      const nvml = join(folder, 'lib64/libnvidia-ml.so.1');
-      await compile('-Wno-deprecated-declarations', '-o', join(folder, 'bin/nvidia-smi'), smi, nvml, '-ldl');
     },
   });
 }
