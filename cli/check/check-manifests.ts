@@ -2,12 +2,10 @@
 // its kind, and returns all errors and warnings together with the objects that are valid.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { fail, type Result } from '#core/base/result.ts';
-import { isKnownClass } from '#core/celery/results/exception-classes.ts';
 import { parseCondition } from '#core/expressions/condition.ts';
 import { pitfallsOf } from '#core/expressions/pitfalls.ts';
 import { parseRetryCondition } from '#core/expressions/retry-condition.ts';
 import { apiGroup, apiVersion, resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
-import { failureTypes } from '#core/resources/reasons.ts';
 import { parseOutline } from '#core/resources/templates/parse-outline.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
@@ -138,12 +136,12 @@ function checkSpec(manifest: Manifest, { tasks, templates }: CheckContext): Chec
     const checked = checkTemplate(manifest);
     if (!checked.ok) return { findings: checked.error };
     const template = checked.value;
-    return { findings: [...unusedParameters(template), ...warningsOf(manifest, template.sample, tasks)], template };
+    return { findings: [...unusedParameters(template), ...warningsOf(manifest, template.sample)], template };
   }
   if (kind === 'CronWorkflow') return checkSchedule(manifest, (run) => checkScheduledRun(run, { tasks, templates }));
   if (kind === 'WorkerPool') return { findings: checkPool(manifest) };
   if (kind !== 'Workflow') return { findings: checkSchema(manifest, kind) };
-  return checkWorkflowSpec(manifest, { tasks, templates });
+  return checkWorkflowSpec(manifest, templates);
 }
 
 function checkPool(manifest: Manifest): readonly Finding[] {
@@ -157,12 +155,12 @@ function checkPool(manifest: Manifest): readonly Finding[] {
   ];
 }
 
-function checkWorkflowSpec(manifest: Manifest, { tasks, templates }: CheckContext): CheckedManifest {
+function checkWorkflowSpec(manifest: Manifest, templates: readonly Manifest[]): CheckedManifest {
   if (unresolvedTemplateOf(templateCallOf(manifest)) !== undefined) return checkTemplateCall(manifest, templates);
   const checked = checkWorkflow(manifest);
   if (!checked.ok) return { findings: checked.error };
   const outline = checked.value;
-  const warnings = warningsOf(manifest, checked.value, tasks);
+  const warnings = warningsOf(manifest, checked.value);
   if (!awaitsTemplates(templateCallOf(manifest))) return { findings: warnings, workflow: { manifest, spec: outline } };
   const { findings, spec, isSound } = checkCall(manifest, templates);
   const valid = spec === undefined ? { call: manifest } : { workflow: { manifest, spec, outline } };
@@ -183,8 +181,8 @@ function checkTemplateCall(manifest: Manifest, templates: readonly Manifest[]): 
   return { findings: checkRun(manifest, spec), workflow: { manifest, spec, template } };
 }
 
-function warningsOf(manifest: Manifest, spec: WorkflowSpec, tasks: KnownTasks | undefined): readonly Finding[] {
-  return [...checkRun(manifest, spec), ...checkRetries(manifest, spec, tasks), ...checkConditions(manifest, spec)];
+function warningsOf(manifest: Manifest, spec: WorkflowSpec): readonly Finding[] {
+  return [...checkRun(manifest, spec), ...checkConditions(manifest, spec)];
 }
 
 /** Warns about `when` conditions that are valid but probably do not mean what the author intended. */
@@ -267,45 +265,6 @@ function checkPoolQueues(pools: readonly Manifest[], queues: readonly Manifest[]
       return [findingOf(pool, `spec.queues[${index}]`, { severity: 'warning', message })];
     });
   });
-}
-
-interface NamedException {
-  readonly path: string;
-  readonly task: string;
-  readonly name: string;
-}
-
-/**
- * Warns about exception classes in `retry.for` whose subclasses would not be retried, because a Celery worker reports
- * only the name of an exception's class, not its base classes. Skips the tasks in `tasks`, which run on Arpeggio's Node
- * workers, and classes whose hierarchy is known.
- */
-function checkRetries(manifest: Manifest, spec: WorkflowSpec, tasks: KnownTasks | undefined): readonly Finding[] {
-  return exceptionsIn(spec, 'spec')
-    .filter(
-      ({ task, name }) => tasks?.known.has(task) !== true && !isKnownClass(name) && !Object.hasOwn(failureTypes, name),
-    )
-    .map(({ path, task, name }) =>
-      findingOf(manifest, path, {
-        severity: 'warning',
-        message:
-          `a Celery worker reports only the name of an exception's class, not its base classes: if ${task} runs ` +
-          `on a Celery worker, also list the subclasses of ${name}`,
-      }),
-    );
-}
-
-function exceptionsIn(value: unknown, path: string): readonly NamedException[] {
-  if (Array.isArray(value)) return value.flatMap((each, index) => exceptionsIn(each, `${path}[${index}]`));
-  if (typeof value !== 'object' || value === null) return [];
-  const { task, retry } = value as { readonly task?: string; readonly retry?: { readonly for?: readonly string[] } };
-  const listed = (task === undefined ? undefined : retry?.for) ?? [];
-  return [
-    ...listed.map((name, index) => ({ path: `${path}.retry.for[${index}]`, task: task ?? '', name })),
-    ...Object.entries(value)
-      .filter(([key]) => !payloadKeys.has(key))
-      .flatMap(([key, inner]) => exceptionsIn(inner, `${path}.${key}`)),
-  ];
 }
 
 /** Reports TaskQueues of one namespace whose routes match a task equally well, so that the task would wait forever. */

@@ -62,7 +62,7 @@ from .request_placeholders import around_tasks
 from .request_placeholders.added_members import add_to_own_chord
 from .request_placeholders.own_ends import hold_own_end
 from .request_placeholders.replacement import replace_and_mark
-from .results import chord_members, ignored_results, refused_results, result_store
+from .results import base_classes, chord_members, ignored_results, refused_results, result_store
 from .results.client_ids import track_failing_body
 from .settings.address_settings import hiding_user_names
 from .startup.child_processes import allow_children, end_with_parent
@@ -289,6 +289,7 @@ class Replacements:
         yield wrap(
             'celery.backends.base:Backend.mark_as_failure(self, task_id, exc, traceback, request, store_result)',
             DROP_IF_LATE,
+            base_classes.record_base_classes,
             hooks.note_failure,
             steps.mark_as_failure,
             ignored_results.store_other_end,
@@ -338,6 +339,7 @@ class Replacements:
         yield wrap(
             'celery.backends.redis:RedisBackend._get_result_meta(self, result, state, traceback, request, format_date)',
             around_tasks.report_beside_result,
+            base_classes.add_base_classes,
             client_ids.mark_whole_value if large else None,
             mark_reference if large else None,
         )

@@ -1,11 +1,11 @@
-// Decides whether a stored exception is an instance of a named class, as `retry.for` needs. Celery stores only the name
-// of the raised class, so this file has the hierarchies of common Python exceptions.
+// Decides whether a stored exception is an instance of a named class, as `retry.for` needs. A Celery worker outside a pool
+// stores only the name of the raised class, so this file has the hierarchies of common Python exceptions.
 
 /** The class of a stored exception. */
 export interface ExceptionClass {
   readonly type: string;
   readonly module: string;
-  /** The base classes of this class. Our workers store them; Celery's workers do not. */
+  /** The base classes of this class, from Python with their modules. Workers outside a pool do not store them. */
   readonly bases?: readonly string[];
 }
 
@@ -71,15 +71,6 @@ const aliases = new Map([
   ['EnvironmentError', 'OSError'],
 ]);
 
-/** Whether this file knows the subclasses of the class with this name. */
-export function isKnownClass(name: string): boolean {
-  const module = name.slice(0, Math.max(0, name.lastIndexOf('.')));
-  const type = name.slice(name.lastIndexOf('.') + 1);
-  if (aliases.has(type)) return true;
-  const candidates = module === '' ? [...hierarchies.values()] : [hierarchies.get(module) ?? {}];
-  return candidates.some((hierarchy) => Object.hasOwn(hierarchy, type) || hasClass(hierarchy, type));
-}
-
 /**
  * Whether the class of the exception has this name, or is derived from one that has it. The name can be short,
  * `Timeout`, or full, `requests.exceptions.Timeout`.
@@ -91,7 +82,11 @@ export function isDerivedFrom(exception: ExceptionClass, name: string): boolean 
 function classNamesOf({ type, module, bases = [] }: ExceptionClass): ReadonlySet<string> {
   // For a class inside another class, Celery stores the qualified name, such as `Order.DoesNotExist`.
   const names = new Set([type, type.slice(type.lastIndexOf('.') + 1), `${module}.${type}`]);
-  for (const base of bases) names.add(base).add(`${module}.${base}`);
+  for (const base of bases) {
+    const parts = base.split('.');
+    for (const at of parts.keys()) names.add(parts.slice(at).join('.'));
+    names.add(`${module}.${base}`);
+  }
   const pending = [{ type, module }];
   for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
     names.add(next.type).add(`${next.module}.${next.type}`);

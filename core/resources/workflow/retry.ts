@@ -41,8 +41,7 @@ export const retrySchema = z.strictObject(
       .exactOptional()
       .describe(
         'The exceptions that cause a retry. Name the class or a base class, with or without its module: ' +
-          'Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code ' +
-          'defines, name the exact class: Celery workers do not report their base classes.',
+          'Timeout or requests.exceptions.Timeout. The default is every exception.',
       ),
     when: z
       .string('must be text')

@@ -106,6 +106,20 @@ describe.concurrent.each<{ release: CeleryRelease; broker: string; db: number }>
       expect(await callOf('wrapped', {}), pod.output()).toMatchObject(wrapped);
     });
 
+    test.for([
+      ['Declined', true, 'Succeeded'],
+      ['errbacks.Declined', false, 'Succeeded'],
+      ['Unpicklable', false, 'Succeeded'],
+      ['Unpicklable', true, 'Failed'],
+    ] as const)(
+      "is not needed if `retry.for` names the app's exception or its base class (%s, can be pickled: %s, the run: %s)",
+      async ([name, canBePickled, expected], { expect }) => {
+        const retry = { for: [name], backoff: '10ms' };
+        const args = [`${name} ${canBePickled}`, canBePickled];
+        expect((await workflows.run({ task: 'throttle_once', args, retry })).state, pod.output()).toBe(expected);
+      },
+    );
+
     test('may itself be a chain, whose first task gets the details of the failure', async ({ expect }) => {
       const states = await failWith('chain', chain(task('new_style', ['chain']), task('then', ['chain'])));
       expect(states, pod.output()).toEqual(['Succeeded', 'Succeeded']);

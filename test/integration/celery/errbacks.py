@@ -14,6 +14,15 @@ class Declined(Exception):
     pass
 
 
+class Throttled(Declined):
+    pass
+
+
+class Unpicklable(Declined):
+    def __init__(self, *, code):
+        super().__init__(code)
+
+
 def note(run, **call):
     calls.rpush(f'test:calls:{run}', json.dumps(call))
 
@@ -21,6 +30,12 @@ def note(run, **call):
 @app.task(name='decline')
 def decline(*_):
     raise Declined(402, 'card')
+
+
+@app.task(name='throttle_once')
+def throttle_once(run, can_be_pickled):
+    if calls.incr(f'test:attempts:{run}') == 1:
+        raise Throttled if can_be_pickled else Unpicklable(code=429)
 
 
 @app.task(name='new_style')

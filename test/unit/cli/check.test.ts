@@ -16,16 +16,6 @@ function check(text: string, known?: readonly string[]): readonly string[] {
 const object = (kind: string, spec: string, name = 'x'): string =>
   `apiVersion: arpeggio.dev/v1alpha1\nkind: ${kind}\nmetadata: { name: ${name} }\nspec:\n${spec.replaceAll(/^/gm, '  ')}\n`;
 
-test('`arpeggio check` warns that `retry.for` will not match subclasses of a custom exception if the task may run on a Celery worker', () => {
-  const retries = (name: string): string => object('Workflow', `chain:\n  - { task: pay, retry: { for: [${name}] } }`);
-  expect(check(retries('CardError'))).toEqual([
-    expect.stringContaining('f.yaml:6:35: warning: spec.chain[0].retry.for[0]: a Celery worker reports') as string,
-  ]);
-  expect(check(retries('CardError'), ['pay'])).toEqual([]);
-  for (const name of ['Exception', 'OSError', 'IOError', 'Timeout', 'requests.exceptions.Timeout', 'WaitLimitExceeded'])
-    expect(check(retries(name))).toEqual([]);
-});
-
 test("`arpeggio check` warns if a WorkerPool's queue is missing from the given TaskQueues", () => {
   const pool = object('WorkerPool', 'queues: [cpu]');
   const withQueue = (name: string) => check(`${pool}---\n${object('TaskQueue', '{}', name)}`);

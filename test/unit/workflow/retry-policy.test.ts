@@ -17,6 +17,13 @@ const first = { attempt: 0, retries: 0 };
 describe("a Workflow task's `retry.for` matches an exception class and all its subclasses", () => {
   test.each<{ names: readonly string[]; failure: Failure; expected: boolean }>([
     { names: ['Timeout'], failure: raised('Timeout', requests), expected: true },
+    { names: ['Transient'], failure: raised('Throttled', 'shop.api', ['shop.errors.Transient']), expected: true },
+    {
+      names: ['shop.errors.Transient'],
+      failure: raised('Slow', 'shop.api', ['shop.errors.Transient']),
+      expected: true,
+    },
+    { names: ['other.Transient'], failure: raised('Slow', 'shop.api', ['shop.errors.Transient']), expected: false },
     { names: ['Timeout'], failure: raised('ReadTimeout', requests), expected: true },
     { names: [`${requests}.ConnectionError`], failure: raised('ConnectTimeout', requests), expected: true },
     { names: ['OSError'], failure: raised('ConnectTimeout', requests), expected: true },
