@@ -1,7 +1,7 @@
 // Part of `arpeggio check --tasks`: compares the arguments of steps with the parameters of TypeScript tasks, by the
 // rules with which a worker binds them.
 import { errorText } from '#core/base/error-text.ts';
-import type { Parameter, TaskInfo } from '#worker/tasks/task-options.ts';
+import type { TaskInfo } from '#worker/tasks/task-options.ts';
 import { bindArguments } from '#worker/tasks/values/bind-arguments.ts';
 import type { Finding } from '../manifest/finding.ts';
 import { callShapesOf, type CallShape } from '../check/call-shapes.ts';
@@ -12,21 +12,21 @@ import { explainPrepended } from '../check/signature-mismatch.ts';
 /** An errback gets `(request, exc, traceback)`. */
 const ERRBACK_ARGUMENTS = 3;
 
-/** Reports keyword arguments that would fail a task, and `args` that it would never see. */
+/** Reports arguments that would fail a task with TypeError. */
 export function checkModuleCalls(checked: CheckResult, tasks: readonly TaskInfo[]): readonly Finding[] {
-  const parametersByTask = new Map(tasks.map(({ name, parameters }) => [name, parameters]));
+  const byName = new Map(tasks.map((info) => [info.name, info]));
   return manifestSteps(checked).flatMap((written) => {
-    const parameters = parametersByTask.get(written.step.task);
+    const info = byName.get(written.step.task);
     // The spec of a sent canvas is only for display.
-    if (parameters === undefined || written.spec.celeryCanvas !== undefined) return [];
-    return callShapesOf(written).flatMap((shape) => (shape.isOpen ? [] : checkCall(written, shape, parameters)));
+    if (info?.parameters === undefined || written.spec.celeryCanvas !== undefined) return [];
+    return callShapesOf(written).flatMap((shape) => (shape.isOpen ? [] : checkCall(written, shape, info)));
   });
 }
 
 function checkCall(
   { step, finding }: ManifestStep,
   { front, inFront, args, keywords }: CallShape,
-  parameters: readonly Parameter[],
+  { parameters = [], maxArguments = Infinity }: TaskInfo,
 ): readonly Finding[] {
   const count = (front === 'Failure' ? ERRBACK_ARGUMENTS : inFront) + args;
   try {
@@ -35,11 +35,10 @@ function checkCall(
     const message = `${step.task} would fail with TypeError: ${errorText(error)}`;
     return [finding({ severity: 'error', message }, '.kwargs')];
   }
-  // A function may ignore a result that it is passed. One that shows no parameters may be bound.
-  const takesAll = count <= parameters.length || parameters.length === 0 || parameters.some(({ isRest }) => isRest);
-  if (args === 0 || takesAll) return [];
+  // The rule of `refuseSurplus`.
+  if (count <= Math.max(1, maxArguments) || (front === 'Failure' && args === 0)) return [];
   const message =
-    `${step.task} would be called with ${count} positional arguments, and ignores all after the first ` +
-    `${parameters.length}; ${explainPrepended(front)}`;
-  return [finding({ severity: 'warning', message }, '.args')];
+    `${step.task} would fail with TypeError: it would be called with ${count} positional arguments, but takes ` +
+    `${maxArguments}; ${explainPrepended(front)}`;
+  return [finding({ severity: 'error', message }, args === 0 ? '' : '.args')];
 }

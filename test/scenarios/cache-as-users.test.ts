@@ -84,7 +84,7 @@ test('the results of a batch task are not cached if their number differs from th
 
 describe('cached maps that process their items in chunks or batches', () => {
   const tenfold = (items: readonly number[]): number[] => items.map((item) => item * 10);
-  const picky = (items: readonly number[]): number[] => {
+  const picky = (items: readonly number[], _model?: string): number[] => {
     if (items.includes(13)) throw new Error('unlucky');
     return tenfold(items);
   };

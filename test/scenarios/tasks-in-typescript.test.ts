@@ -85,3 +85,39 @@ test("a `retry.when` condition that cannot be evaluated fails the task, with a m
     },
   ]);
 });
+
+test("a TypeScript task fails with TypeError if it would drop one of its step's `args`, or a column of an unpacked row", async () => {
+  const remove = vi.fn<(folder: string) => void>();
+  const tasks = { train: () => 'models/new', remove: (folder: string) => remove(folder) };
+  const failureOf = async (spec: object) => (await runWorkflow(spec, { tasks })).failures[0];
+  const refusal = {
+    type: 'TypeError',
+    message: expect.stringContaining('remove takes 1 positional argument but 2 were given') as string,
+  };
+  expect(await failureOf({ chain: [{ task: 'train' }, { task: 'remove', args: ['scratch'] }] })).toMatchObject(refusal);
+  expect(await failureOf({ map: { task: 'remove', over: [['a', 'b']], unpack: true } })).toMatchObject(refusal);
+  expect(remove).not.toHaveBeenCalled();
+});
+
+test('a TypeScript errback may ignore the end of `(request, exc, traceback)`, but not its own `args`', async () => {
+  const tasks = {
+    boom: () => Promise.reject(new Error('no')),
+    report: (request: { task: string }, exc: object) => [request.task, exc],
+  };
+  const linkError = [{ task: 'report' }, { task: 'report', args: ['ops'] }];
+  const run = await runWorkflow({ task: 'boom', linkError }, { tasks });
+  expect(run.handlers.map(({ state }) => state)).toEqual(['Succeeded', 'Failed']);
+});
+
+test("a TypeScript batch that runs out of GPU memory runs again in halves, and fails if a half's results do not match its items", async () => {
+  const cause = new Error('Failed to allocate memory for requested buffer of size 939524096');
+  const embed = (items: number[], repeats: number): number[][] => {
+    if (items.length > 2) throw new Error('inference failed', { cause });
+    return items.splice(0).flatMap((item, _, all) => Array.from({ length: repeats }, () => [item, all.length]));
+  };
+  const run = (more: object) =>
+    runWorkflow({ map: { task: 'embed', over: [1, 2, 3, 4, 5], batch: 5, args: [1], ...more } }, { tasks: { embed } });
+  expect((await run({})).result).toEqual([2, 2, 1, 2, 2].map((size, at) => [at + 1, size]));
+  expect((await run({ retry: { onLost: 'Fail', maxRetries: 0 } })).failures).toMatchObject([{ type: 'Error' }]);
+  expect((await run({ args: [2] })).failures[0]?.message).toContain('for 2 items of a split batch');
+});

@@ -17,10 +17,10 @@ export const fail = task({ inline: true }, () => {
 export const count = task({ inline: true }, (list) => list.length);
 
 /** Returns how many milliseconds after `dueMs` the task began. */
-export const late = task({ inline: true }, (dueMs) => Date.now() - dueMs);
+export const late = task({ inline: true }, (dueMs, _tenant) => Date.now() - dueMs);
 
 /** Returns when it ended. */
-export const pause = task({ inline: true }, (ms) => sleep(ms).then(Date.now));
+export const pause = task({ inline: true }, (ms, _tenant) => sleep(ms).then(Date.now));
 
 /** Returns the time that it gets, and when it began. */
 export const begun = task({ inline: true }, (dueMs) => [dueMs, Date.now()]);

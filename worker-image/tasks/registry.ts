@@ -4,13 +4,13 @@ import { retryOptionsForInspect } from './auto-retry.ts';
 import { exportedFunctionsOf, type ExportedFunction, type TaskModule } from './exported-functions.ts';
 import { taskMetadataOf, type TaskFunction } from './task.ts';
 import type { TaskInfo, TaskOptions } from './task-options.ts';
-import { parametersOf } from './values/parameters.ts';
+import { maxArgumentsOf, parametersOf } from './values/parameters.ts';
 
 export interface RegisteredTask extends Pick<ExportedFunction, 'module' | 'holder'> {
   readonly info: TaskInfo;
   readonly call: TaskFunction;
   readonly options: TaskOptions;
-  /** Set only in users' tests: the function takes any keyword arguments, as one object after the others. */
+  /** Set only in users' tests: the function takes any arguments, and keywords as one object after the others. */
   readonly isStub?: boolean;
 }
 
@@ -90,8 +90,8 @@ function entryOf({ name, module, holder }: ExportedFunction, call: TaskFunction,
   return { info, call, holder, options, module };
 }
 
-/** The info of a task with its `parameters`. A worker reads those only when a call has keyword arguments. */
+/** The info of a task with its `parameters`. A worker reads those only for keyword or surplus arguments. */
 export function withParameters({ info, call, options }: RegisteredTask): TaskInfo {
   const parameters = parametersOf(call, options).filter(({ isRest }, at) => isRest || at > 0 || options.bind !== true);
-  return { ...info, parameters };
+  return { ...info, parameters, maxArguments: maxArgumentsOf(call, options) };
 }

@@ -93,6 +93,8 @@ export interface TaskInfo {
   readonly arity: number;
   /** The parameters, without the context. Only a thread with `reportsParameters` sets them. */
   readonly parameters?: readonly Parameter[];
+  /** How many positional arguments the function can see. It is set together with `parameters`. */
+  readonly maxArguments?: number;
   readonly trackStarted: boolean | undefined;
   readonly timeLimit?: number | undefined;
   readonly softTimeLimit?: number | undefined;

@@ -113,7 +113,7 @@ test("the test helper `runShutdownHooks` runs each shutdown hook once, and does 
   expect([hook.mock.calls.length, handler.mock.calls.length]).toEqual([1, 0]);
 });
 
-test('`arpeggio check` reports the keyword arguments that would fail a TypeScript task, and `args` that it would ignore', async () => {
+test('`arpeggio check` reports the unknown keywords and surplus `args` that would fail a TypeScript task', async () => {
   const source = `export const wipe = (folder) => note(folder);
     export const purge = task({ bind: true }, (context, folder, { dryRun }) => dryRun);`;
   const kwargs = { dryRun: true };
@@ -127,7 +127,7 @@ test('`arpeggio check` reports the keyword arguments that would fail a TypeScrip
   const problem = 'TypeError: no parameter is called dryRun; the parameters are folder';
   expect(JSON.parse(checked.out)).toMatchObject([
     { severity: 'error', path: 'spec.chain[0].kwargs', message: expect.stringContaining(problem) as string },
-    { severity: 'warning', path: 'spec.chain[2].args' },
+    { severity: 'error', path: 'spec.chain[2].args' },
   ]);
   const ended = await run(source, { chain });
   expect(ended).toMatchObject({ code: 1, notes: '', err: expect.stringContaining(problem) as string });

@@ -2,8 +2,9 @@
 import { transformSync } from 'esbuild';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
-import { parametersOf } from '#worker/tasks/values/parameters.ts';
-import { bindArguments } from '#worker/tasks/values/bind-arguments.ts';
+import { maxArgumentsOf, parametersOf } from '#worker/tasks/values/parameters.ts';
+import type { TaskOptions } from '#worker/tasks/task-options.ts';
+import { bindArguments, refuseSurplus } from '#worker/tasks/values/bind-arguments.ts';
 import type { TaskFunction } from '#worker/tasks/task.ts';
 
 /** What a task gets that is called with these arguments and named ones. */
@@ -171,4 +172,24 @@ describe.each([
     expect(got(download, [], { url: 'a', method: 'PUT' })).toEqual(['a', { method: 'PUT' }]);
     expect(() => got(download, ['a'], { verb: 'PUT' })).toThrow('no parameter is called verb');
   });
+});
+
+test.for<readonly [string, number, TaskOptions?]>([
+  ['() => 1', 0],
+  ['(a, b = 1, { c } = {}) => a', 3],
+  ['(context, a) => a', 1, { bind: true }],
+  ['(a, ...others) => a', Infinity],
+  ['function (a) { return arguments[1]; }', Infinity],
+  ['((a, b = 1) => a).bind(null)', Infinity],
+  ['(...args) => args', 2, { parameters: ['a', 'b'], bind: true }],
+  ['(a, ...others) => a', Infinity, { parameters: ['a'] }],
+])('the task function %s can see %d positional arguments', ([text, expected, options = {}]) => {
+  expect(maxArgumentsOf(written(text), options)).toBe(expected);
+});
+
+test('a TypeScript task without parameters may ignore a previous result, but no argument after it', () => {
+  expect(() => refuseSurplus('ping', ['result'], 0)).not.toThrow();
+  expect(() => refuseSurplus('ping', ['result', 'own'], 0)).toThrow(
+    'ping takes 0 positional arguments but 2 were given',
+  );
 });

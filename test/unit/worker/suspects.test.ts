@@ -50,7 +50,7 @@ class Pods {
         await new Promise((resolve) => setTimeout(resolve, ms));
         return id;
       },
-      greedy: async (id: string) => {
+      greedy: async (id: string, _ms: number) => {
         note(id);
         await new Promise((resolve) => setTimeout(resolve, 5));
         if (consumer.isDead) return never();

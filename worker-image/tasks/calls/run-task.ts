@@ -9,8 +9,8 @@ import type { CallHost, CallOutcome, PrintStream, TaskRequest } from './call.ts'
 import { buildContext, runWithOrigin, type TaskContext } from '../context.ts';
 import { encodeValue } from '../values/encode-value.ts';
 import { Ignore } from '../ignore.ts';
-import { parametersOf } from '../values/parameters.ts';
-import { bindArguments } from '../values/bind-arguments.ts';
+import { maxArgumentsOf, parametersOf } from '../values/parameters.ts';
+import { bindArguments, refuseSurplus } from '../values/bind-arguments.ts';
 import type { PreparedCall } from './prepare-call.ts';
 import { toRaisedError } from '../errors/to-celery-exception.ts';
 import type { RegisteredTask } from '../registry.ts';
@@ -100,17 +100,24 @@ function maxRetriesOf(options: Pick<TaskOptions, 'maxRetries'>): number | null {
   return options.maxRetries === undefined ? defaultMaxRetries : options.maxRetries;
 }
 
-function argumentsOf(
-  { call, options, isStub }: RegisteredTask,
-  { argsText, kwargsText, given }: PreparedCall,
-  context: () => TaskContext,
-): readonly unknown[] {
-  const decodedArgs = given?.args ?? (decodeValue(argsText) as unknown[]);
+function argumentsOf(task: RegisteredTask, prepared: PreparedCall, context: () => TaskContext): readonly unknown[] {
+  const { call, options, isStub } = task;
+  const { kwargsText, given } = prepared;
+  const decodedArgs = positionalArgumentsOf(task, prepared);
   const args = options.bind === true ? [context(), ...decodedArgs] : decodedArgs;
   if (kwargsText === '{}') return args;
   const named = given?.named ?? (decodeValue(kwargsText) as Readonly<Record<string, unknown>>);
   if (Object.keys(named).length === 0) return args;
   return isStub === true ? [...args, named] : bindArguments(args, named, parametersOf(call, options));
+}
+
+function positionalArgumentsOf(
+  { call, options, isStub, info }: RegisteredTask,
+  { argsText, given }: PreparedCall,
+): readonly unknown[] {
+  const args = given?.args ?? (decodeValue(argsText) as unknown[]);
+  if (args.length > info.arity && isStub !== true) refuseSurplus(info.name, args, maxArgumentsOf(call, options));
+  return args;
 }
 
 function retryOutcomeOf(

@@ -27,6 +27,25 @@ export function bindArguments(args: readonly unknown[], named: Named, parameters
   return bound;
 }
 
+/**
+ * Throws TypeError, as Python does, if the function would drop one of the call's own arguments. Those come last, after
+ * one input such as the previous result, or after the three of an errback. A message does not say where they begin, so
+ * a function may always ignore a single argument.
+ */
+export function refuseSurplus(task: string, args: readonly unknown[], maxArguments: number): void {
+  if (args.length <= Math.max(1, maxArguments) || isErrbackInput(args)) return;
+  throw new TypeError(
+    `${task} takes ${maxArguments} positional argument${maxArguments === 1 ? '' : 's'} but ${args.length} were given; add parameters, ` +
+      'or set immutable: true if the first is a result that the task does not need',
+  );
+}
+
+/** `(request, exc, traceback)` */
+function isErrbackInput(args: readonly unknown[]): boolean {
+  const [request] = args;
+  return args.length === 3 && typeof request === 'object' && request !== null && 'root_id' in request;
+}
+
 /** The next parameter if it surely takes these options, otherwise the last one if that does. */
 function optionsIndexOf(
   parameters: readonly Parameter[],

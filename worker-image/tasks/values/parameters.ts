@@ -9,6 +9,25 @@ export function parametersOf(call: TaskFunction, { parameters, bind }: TaskOptio
   return [...(bind === true ? [unnamed] : []), ...parameters.map(declaredParameter)];
 }
 
+/** How many positional arguments a function can see, without its context. Infinity if its text does not show that. */
+export function maxArgumentsOf(call: TaskFunction, { parameters, bind }: TaskOptions): number {
+  const own = cachedParametersOf(call);
+  const restAt = own.findIndex(({ isRest }) => isRest);
+  const visible = Math.max(0, Math.max(own.length, call.length) - (bind === true ? 1 : 0));
+  // A wrapper has only a rest parameter, and declares those of the function within it.
+  if (parameters !== undefined && restAt <= 0) return Math.max(parameters.length, restAt === 0 ? 0 : visible);
+  return restAt !== -1 || hidesParameters(call) ? Infinity : visible;
+}
+
+const hiding = new WeakMap<TaskFunction, boolean>();
+
+/** A bound function has no source text, and one that reads `arguments` needs no parameters. */
+function hidesParameters(call: TaskFunction): boolean {
+  const hides = hiding.get(call) ?? /\[native code\]|\barguments\b/.test(Function.prototype.toString.call(call));
+  hiding.set(call, hides);
+  return hides;
+}
+
 const unnamed: Parameter = { name: undefined, isOptional: true, isRest: false, takesOptions: 'Never' };
 
 /** A parameter that was named in `task({ parameters })`. */
