@@ -209,7 +209,7 @@ spec:
                       type: boolean
                       nullable: true
                     for:
-                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code defines, name the exact class: Celery workers do not report their base classes.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception.'
                       minItems: 1
                       maxItems: 64
                       type: array
@@ -9257,7 +9257,7 @@ spec:
                         maxLength: 64
                         format: date-time
                       lastError:
-                        description: 'For a task that is retried: the type and message of its last error. It is lost when the operator restarts.'
+                        description: 'For a task that is retried: the type and message of its last error. It is lost when the operator restarts. A step that has succeeded keeps it only if a process was killed for memory.'
                         type: string
                         maxLength: 256
                       report:

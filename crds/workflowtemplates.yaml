@@ -169,7 +169,7 @@ spec:
                       description: Whether each wait is shortened at random by up to half, to spread out retries. The default is true.
                       x-kubernetes-preserve-unknown-fields: true
                     for:
-                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code defines, name the exact class: Celery workers do not report their base classes.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception.'
                       minItems: 1
                       maxItems: 64
                       type: array

@@ -96,6 +96,28 @@ describe("retries of a Workflow's task that fails, loses its worker or waits too
   });
 });
 
+test.for([
+  ['a task', { task: 'a' }],
+  ['a map', { map: { task: 'a', over: [1, 2] } }],
+] as const)(
+  'the status of %s that has succeeded still says that the process of an earlier attempt was killed for memory',
+  async ([, spec]) => {
+    const lastErrorAfter = async (cause: string) => {
+      const { world, driver } = await begun(spec);
+      await world.fail(world.take(), 'WorkerLostError', `Worker exited prematurely: ${cause} Job: 3.`);
+      await world.clock.advance(60_000);
+      await world.workAll();
+      const [row] = (await seen(world, driver)).status.steps ?? [];
+      return [row?.state, row?.lastError];
+    };
+    expect(await lastErrorAfter('out of memory (limit 1Gi), signal 9 (SIGKILL)')).toEqual([
+      'Succeeded',
+      'WorkerLostError: out of memory (limit 1Gi)',
+    ]);
+    expect(await lastErrorAfter('exitcode 1')).toEqual(['Succeeded', undefined]);
+  },
+);
+
 describe('the status of a Workflow whose next task has not run yet', () => {
   test('shows when a retry is due, how the last attempt ended, and what the run waits for', async () => {
     const { world, driver } = await begun({ task: 'a', retry: { backoff: '60s', jitter: false } });

@@ -161,11 +161,11 @@ export class RunWorld {
     await this.#answer(id, 'SUCCESS', JSON.stringify(result) as JsonText, by);
   }
 
-  async fail({ id }: Taken, type = 'ValueError'): Promise<void> {
+  async fail({ id }: Taken, type = 'ValueError', message = 'no'): Promise<void> {
     await this.#answer(
       id,
       'FAILURE',
-      JSON.stringify({ exc_type: type, exc_message: ['no'], exc_module: 'builtins' }) as JsonText,
+      JSON.stringify({ exc_type: type, exc_message: [message], exc_module: 'builtins' }) as JsonText,
     );
   }
 

@@ -72,6 +72,7 @@ function labelOf({ lead, element, hidden = 0 }: TreeRow): string {
 /** Returns the details that are printed after the name of the state. */
 function detailsOf(shown: ObservedElement, skipCause: string | undefined): readonly string[] {
   const { progress, attempt = 0, spentMs, error, lastError } = shown;
+  const errorLabel = shown.state === 'Succeeded' ? 'an earlier attempt failed' : 'last error';
   const texts = [
     progress,
     ...unsuccessfulCountsOf(shown),
@@ -81,7 +82,7 @@ function detailsOf(shown: ObservedElement, skipCause: string | undefined): reado
     describeCacheUse(shown),
     shown.image,
     shown.note ?? explanationOf(shown, skipCause),
-    error ?? (lastError === undefined ? undefined : `last error: ${lastError}`),
+    error ?? (lastError === undefined ? undefined : `${errorLabel}: ${lastError}`),
   ];
   return texts.flatMap((text) => (text ? plainLine(text) : []));
 }

@@ -124,7 +124,8 @@ export const stepStatusSchema = z.strictObject({
     .max(limits.shownErrorCharacters)
     .exactOptional()
     .describe(
-      'For a task that is retried: the type and message of its last error. It is lost when the operator restarts.',
+      'For a task that is retried: the type and message of its last error. It is lost when the operator ' +
+        'restarts. A step that has succeeded keeps it only if a process was killed for memory.',
     ),
   report: z
     .string()

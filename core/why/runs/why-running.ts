@@ -35,7 +35,7 @@ export function whyRunning(run: RunningWorkflow, context: WhyContext): Why {
 
 /** Mentions the error of the first task that is being retried. */
 function withLastError({ status: { steps = [] } }: RunningWorkflow, why: Why): Why {
-  const row = steps.find(({ lastError }) => lastError !== undefined);
+  const row = steps.find(({ state, lastError }) => state !== 'Succeeded' && lastError !== undefined);
   if (row?.lastError === undefined || why.sentence.includes(row.lastError)) return why;
   return { ...why, sentence: `${why.sentence}; the last error of ${stepNameOf(row)} was ${row.lastError}` };
 }

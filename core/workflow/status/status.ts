@@ -26,6 +26,7 @@ import type { LastErrors, Reports } from '../decide/observation.ts';
 import { displayErrorText } from '../state/display-error.ts';
 import { stepMemberOfSlot } from '../state/expanded-map.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
+import { memoryKillsOf } from './memory-kills.ts';
 import { waitingRowsOf, signalRowsOf } from './signal-rows.ts';
 import { rowSlotOf, type TaskSlot } from './step-rows.ts';
 import { waitingTaskSlots } from './waiting-tasks.ts';
@@ -124,7 +125,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     held,
     step: plainLine(step ?? ''),
     ...planShapeOf(view.plan),
-    steps: steps.map((row) => ({ ...row, ...waitOf(row, report, context) })),
+    steps: withLastErrors(steps, report, context),
     failures: [...failures],
     handlers: [...handlers],
     ...(notStopped.length === 0 ? {} : { notStopped: [...notStopped] }),
@@ -174,6 +175,14 @@ function causesOf({ view, suspended, causeOf }: RunReport, summary: Summary): re
   const { evaluation, state } = view;
   if (causeOf === undefined || (state.cancelled === '' ? suspended : evaluation.stage === 'Running')) return [];
   return waitingTaskSlots(view, summary).flatMap((slot) => causeOf(slot) ?? []);
+}
+
+function withLastErrors(steps: readonly StepStatus[], report: RunReport, context: StatusContext): StepStatus[] {
+  const kills = memoryKillsOf(report.view, report.lastErrors, context.previous);
+  return steps.map((row) => ({
+    ...row,
+    ...(row.state === 'Succeeded' ? defined({ lastError: kills.get(row.id) }) : waitOf(row, report, context)),
+  }));
 }
 
 const retriedStates: ReadonlySet<string> = new Set(['Scheduled', 'Running', 'Retrying']);

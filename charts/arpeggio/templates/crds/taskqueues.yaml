@@ -267,7 +267,7 @@ spec:
                       type: boolean
                       nullable: true
                     for:
-                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception. For exceptions that your code defines, name the exact class: Celery workers do not report their base classes.'
+                      description: 'The exceptions that cause a retry. Name the class or a base class, with or without its module: Timeout or requests.exceptions.Timeout. The default is every exception.'
                       minItems: 1
                       maxItems: 64
                       type: array

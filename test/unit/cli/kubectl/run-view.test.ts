@@ -30,6 +30,14 @@ function view(of: Workflow, tasks: readonly WorkflowTaskFields[] = [], maxLines 
 }
 
 describe('the tree that `kubectl arpeggio` shows for a workflow run', () => {
+  test('mentions that a process of a step was killed for memory before its retry succeeded', () => {
+    const lastError = 'WorkerLostError: out of memory (limit 1Gi)';
+    const steps = [{ id: 0, path: 'spec', task: 'train', state: 'Succeeded', attempt: 1, lastError }];
+    expect(view(workflow({ task: 'train' }, { state: 'Succeeded', steps }))).toContain(
+      `✔ train  Succeeded  attempt 2  an earlier attempt failed: ${lastError}`,
+    );
+  });
+
   test('shows the state of each step in one word, and the error of the failed step', () => {
     const conditions = [
       {
