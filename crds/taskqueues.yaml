@@ -433,7 +433,7 @@ spec:
                       type: boolean
                       nullable: true
                     maxKept:
-                      description: How many of the newest dead letters are kept. The default is 10000. At this number, the calls of a task that a failing release fails wait instead. Those that had begun are kept on top.
+                      description: 'How many of the newest dead letters are kept. The default is 10000. The calls of a failing release and of unknown tasks displace none: beyond this number, they are not kept.'
                       type: integer
                       minimum: 1
                       maximum: 10000

@@ -123,7 +123,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     lingerSeconds: 0,
   },
   {
-    keys: ['arp:dead:<queue>$excess', 'arp:dead:<queue>'],
+    keys: ['arp:dead:$sizes', 'arp:dead:<queue>$notKept', 'arp:dead:<queue>$excess', 'arp:dead:<queue>'],
     holds: '[Dead letters](../watch/dead-letters.md)',
     owner: 'a TaskQueue',
     lifetime: '`deadLetters.ttl`, and at most 90 days after the TaskQueue is deleted',
@@ -134,10 +134,10 @@ export const queueFamilies: readonly KeyFamily[] = [
   },
   {
     keys: ['arp:failing:*'],
-    holds: 'Failed calls that await the verdict on their release, and the ids of held calls',
+    holds: 'Failed calls that await the verdict on their release',
     owner: 'a pool',
     lifetime: 'at most a day after the last change',
-    cap: '20 calls or 1 MiB (16 MiB without an operator) for each of 200 tasks, and an id for each held call',
+    cap: '200 tasks, within [the bound for such calls](../watch/dead-letters.md#calls-of-a-failing-release)',
     lingerSeconds: days,
     isFixed: true,
   },

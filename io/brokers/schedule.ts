@@ -14,8 +14,6 @@ export interface EarlyMessage {
   readonly delayMs: number;
   /** Set on RabbitMQ if the worker has no delivery that it could hold, as for a message that was requeued through Redis. */
   readonly isOnlyInRedis?: boolean;
-  /** Rules out `Hold`, for a message whose wait the operator must be able to end. */
-  readonly needsRedis?: boolean;
 }
 
 /**

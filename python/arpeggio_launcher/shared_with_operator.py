@@ -3728,11 +3728,11 @@ function operations.store()
 local inFlight, index, verdicts = ARGV[3], ARGV[4], {}
 local revokes = {prefix = prefix, nowMs = now, hasRevokes = true, hasMarks = true}
 for i = 5, #ARGV, 8 do
-local queue, list, id, copy, tag, place, delayMs, text = unpack(ARGV, i, i + 7)
+local queue, list, id, copy, tag, isOnlyHere, delayMs, text = unpack(ARGV, i, i + 7)
 local verdict = isRevokedMessage(revokes, text, queue, id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
-local mayHold = list == '' and place ~= '2' and verdict ~= 'Revoked' and not isKeyed(queue)
+local mayHold = list == '' and verdict ~= 'Revoked' and not isKeyed(queue)
 if mayHold and (verdict == 'Off' or not heldEtas.isTrusted(queue)) then
-if place == '1' then verdict, delayMs = 'Stored', 0 else verdict = 'Hold' end
+if isOnlyHere == '1' then verdict, delayMs = 'Stored', 0 else verdict = 'Hold' end
 end
 verdicts[#verdicts + 1] = verdict
 if verdict == 'Revoked' then recordDiscard(revokes, text, queue) end

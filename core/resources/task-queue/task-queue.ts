@@ -67,8 +67,8 @@ const deadLettersSchema = z
       .max(limits.deadLetters)
       .exactOptional()
       .describe(
-        `How many of the newest dead letters are kept. The default is ${limits.deadLetters}. At this number, the ` +
-          'calls of a task that a failing release fails wait instead. Those that had begun are kept on top.',
+        `How many of the newest dead letters are kept. The default is ${limits.deadLetters}. The calls of a ` +
+          'failing release and of unknown tasks displace none: beyond this number, they are not kept.',
       ),
     ttl: positiveDuration()
       .exactOptional()

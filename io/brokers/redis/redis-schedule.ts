@@ -50,21 +50,12 @@ export class RedisSchedule implements WorkerSchedule {
   store(messages: readonly EarlyMessage[]): Promise<readonly StoreVerdict[]> {
     const { prefix, lists, sendDue } = this.#options;
     const { unacked, unackedIndex } = new BrokerKeys(prefix);
-    const args = messages.flatMap(({ delivery: { queue, tag, text }, id, retries, eta, delayMs, ...place }) => {
+    const args = messages.flatMap(({ delivery: { queue, tag, text }, id, retries, eta, delayMs, isOnlyInRedis }) => {
       // Only RabbitMQ delivers copies. Two messages with one id and different etas are not copies, since Celery runs
       // both.
       const [list, copy] =
         sendDue === undefined ? [lists.listFor(queue, messagePriority(text)), tag] : ['', `${retries} ${eta}`];
-      return [
-        queue,
-        list,
-        id,
-        copy,
-        tag,
-        place.needsRedis === true ? 2 : Number(place.isOnlyInRedis === true),
-        delayMs,
-        text,
-      ];
+      return [queue, list, id, copy, tag, Number(isOnlyInRedis === true), delayMs, text];
     });
     return this.#run('store', [unacked, unackedIndex, ...args]);
   }

@@ -52,18 +52,18 @@ local function limitRevokes()
 end
 
 -- Moves messages from a worker into the schedule. Arguments: the worker's in-flight record and its index, then for each
--- message its queue, list, id, copy, tag (empty if it is not in the record), 1 if RabbitMQ no longer has it or
--- 2 if no consumer may hold it, milliseconds until it is due, and text. Returns a `StoreVerdict` for each.
+-- message its queue, list, id, copy, tag (empty if it is not in the record), 1 if RabbitMQ no longer has it,
+-- milliseconds until it is due, and text. Returns a `StoreVerdict` for each.
 function operations.store()
   local inFlight, index, verdicts = ARGV[3], ARGV[4], {}
   local revokes = {prefix = prefix, nowMs = now, hasRevokes = true, hasMarks = true}
   for i = 5, #ARGV, 8 do
-    local queue, list, id, copy, tag, place, delayMs, text = unpack(ARGV, i, i + 7)
+    local queue, list, id, copy, tag, isOnlyHere, delayMs, text = unpack(ARGV, i, i + 7)
     local verdict = isRevokedMessage(revokes, text, queue, id) and 'Revoked' or isOff(queue) and 'Off' or 'Stored'
-    local mayHold = list == '' and place ~= '2' and verdict ~= 'Revoked' and not isKeyed(queue)
+    local mayHold = list == '' and verdict ~= 'Revoked' and not isKeyed(queue)
     if mayHold and (verdict == 'Off' or not heldEtas.isTrusted(queue)) then
       -- A message that only Redis has is due at once, which publishes it to RabbitMQ.
-      if place == '1' then verdict, delayMs = 'Stored', 0 else verdict = 'Hold' end
+      if isOnlyHere == '1' then verdict, delayMs = 'Stored', 0 else verdict = 'Hold' end
     end
     verdicts[#verdicts + 1] = verdict
     if verdict == 'Revoked' then recordDiscard(revokes, text, queue) end

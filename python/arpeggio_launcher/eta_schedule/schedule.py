@@ -58,14 +58,13 @@ class Schedule:
         self._changed = threading.Condition()
         self._releasing = threading.Lock()
 
-    def store(self, entry: Entry, delay_seconds: float, needs_redis: bool = False) -> str:
+    def store(self, entry: Entry, delay_seconds: float) -> str:
         """Returns `Stored`, `Revoked`, `Off` or `Hold` (`StoreVerdict` in `io/brokers/schedule.ts`)."""
         in_flight = self._in_flight
         self.offered += 1
         *fields, text = entry
-        place = 2 if needs_redis else 0
         (verdict,) = self._call(
-            'store', in_flight.messages_key, in_flight.index_key, *fields, place, delay_seconds * 1000, text
+            'store', in_flight.messages_key, in_flight.index_key, *fields, 0, delay_seconds * 1000, text
         )
         self._poll_within(delay_seconds)
         return str(verdict.decode())

@@ -216,7 +216,7 @@ print(json.dumps([each.apply_async().id for each in jobs]))`);
       'Failed: Failed Skipped',
     ]);
   expect(await cli('tasks', 'drop', '--task', 'succeed', '--queue', 'later')).toContain('dropped, and marked');
-  await cli('dead', 'send', '--task', 'fail_once');
+  await cli('dead', 'send', '--task', 'fail_once', '--force');
   await expect
     .poll(summaries, patiently)
     .toEqual([
