@@ -300,7 +300,7 @@ spec:
                     binary:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true
-                      description: If true, the result may hold bytes and arrays. See kubectl explain workflows.spec.binary.
+                      description: If true, bytes and typed arrays in the result are stored as raw bytes, not JSON. See kubectl explain workflows.spec.binary.
                     wait:
                       x-kubernetes-preserve-unknown-fields: true
                       nullable: true

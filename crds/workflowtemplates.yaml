@@ -222,7 +222,7 @@ spec:
                   type: boolean
                   nullable: true
                 binary:
-                  description: If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and typed arrays keep their types in the next task. The connection Secret must name a store in its key `values`.
+                  description: If true, bytes and typed arrays in the result are stored as raw bytes, not JSON. They keep their types in the next task. The arrays of a Python task need no option. The connection Secret must name a store in its key `values`.
                   type: boolean
                   nullable: true
                 wait:
@@ -741,7 +741,7 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
+                        description: If true, bytes and typed arrays in the result are stored as raw bytes, not JSON. See kubectl explain workflowtemplate.spec.binary.
                       wait:
                         type: string
                         maxLength: 253
@@ -1231,7 +1231,7 @@ spec:
                             binary:
                               type: boolean
                               nullable: true
-                              description: If true, the result may hold bytes and arrays.
+                              description: If true, bytes and typed arrays in the result are stored as raw bytes, not JSON.
                             wait:
                               type: string
                               maxLength: 253
@@ -1767,7 +1767,7 @@ spec:
                           binary:
                             type: boolean
                             nullable: true
-                            description: If true, the result may hold bytes and arrays.
+                            description: If true, bytes and typed arrays in the result are stored as raw bytes, not JSON.
                           over:
                             x-kubernetes-preserve-unknown-fields: true
                             description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned.'
@@ -2077,7 +2077,7 @@ spec:
                       binary:
                         type: boolean
                         nullable: true
-                        description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
+                        description: If true, bytes and typed arrays in the result are stored as raw bytes, not JSON. See kubectl explain workflowtemplate.spec.binary.
                       wait:
                         type: string
                         maxLength: 253
@@ -5204,7 +5204,7 @@ spec:
                     binary:
                       type: boolean
                       nullable: true
-                      description: If true, the result may hold bytes and arrays. See kubectl explain workflowtemplate.spec.binary.
+                      description: If true, bytes and typed arrays in the result are stored as raw bytes, not JSON. See kubectl explain workflowtemplate.spec.binary.
                     over:
                       description: 'The items: a list of any JSON, or {$result: name} for the list that an earlier step returned. If neither `over` nor `range` is set, the items are the result of the previous step, which must be a list.'
                       x-kubernetes-preserve-unknown-fields: true

@@ -1,4 +1,4 @@
-# A connection with an object store for long lists and large results. A TaskQueue says which single results go there: largeValues.
+# A connection with an object store for long lists and large results.
 apiVersion: v1
 kind: Secret
 type: arpeggio.dev/connection

@@ -1,4 +1,4 @@
-# A connection with a volume for long lists and large results. Worker pods mount it. A TaskQueue says which single results go there: largeValues.
+# A connection with a volume for long lists and large results. Worker pods mount it.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:

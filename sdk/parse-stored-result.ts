@@ -2,6 +2,7 @@
 import { defined } from '#core/base/defined.ts';
 import { decodeResultMeta, formatExceptionArguments } from '#core/celery/results/result-meta.ts';
 import { mergedIntoOf } from '#core/celery/headers/running-primary.ts';
+import { hasInlineValue, withArraysAsLists } from '#core/celery/values/inline-value.ts';
 import type { ResultSnapshot } from './transport.ts';
 
 /** As in Celery, an id without an entry is `PENDING`. */
@@ -19,6 +20,7 @@ export function parseStoredResult(text: string | undefined): ResultSnapshot {
     };
     return { ...known, failure };
   }
+  if (isReference && hasInlineValue(resultText)) return { ...known, valueText: withArraysAsLists(resultText) };
   if (isReference) return { ...known, unavailable: `it is in the store for large values: ${resultText}` };
   return { ...known, valueText: resultText };
 }

@@ -10,6 +10,7 @@ import { copyCanvasWithoutClientIds } from '#core/from-celery/spec/canvas-of-spe
 import { canvasOfSpec } from '#io/compression/packed-canvas.ts';
 import { decodeResultMeta, type StoredResult } from '#core/celery/results/result-meta.ts';
 import { toRunStateText } from '#core/celery/values/large-value.ts';
+import { withArraysAsLists } from '#core/celery/values/inline-value.ts';
 import { resolveReferences } from '#core/celery/values/list-parts.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { isOver, type ElementState } from '#core/workflow/evaluate/element-state.ts';
@@ -254,13 +255,14 @@ async function resolveRunResult(
   // already marked.
   const kept = isReference ? toRunStateText(resultText, true) : resultText;
   try {
-    return await resolveReferences(kept, {
+    const resolved = await resolveReferences(kept, {
       kept: async (fields) => (await joins.readRetained(uid, fields)).map((text) => text ?? ('null' as JsonText)),
       stored: async ({ url }) => {
         const [run = '', digest = ''] = url.split('/').slice(-2);
         return storedValueAsJson((await values.get({ run, digest })) ?? Buffer.from('null'));
       },
     });
+    return withArraysAsLists(resolved, Infinity);
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
     throw new Unusable(

@@ -12,7 +12,6 @@ import type { Output, RunCommand } from '../parse-command.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
 import type { Terminal } from '../show/terminal.ts';
 import type { LocalCost } from './local-cost.ts';
-import { fallbackQueue } from './local-queues.ts';
 import type { LocalRun } from './local-run.ts';
 
 export interface RunReportOptions {
@@ -25,14 +24,6 @@ export interface RunReportOptions {
   /** Returns the traceback of a failed Python task. */
   readonly failureDetailsOf: (taskId: string) => string | undefined;
 }
-
-/**
- * Advice for a result that is too large. The engine's own message assumes a cluster, and a beginner's file has no
- * TaskQueue.
- */
-const largeValuesAdvice = `In a local run, largeValues needs no object store. Add this to the file, with the name of the step's queue if it has one:
----
-{ apiVersion: arpeggio.dev/v1alpha1, kind: TaskQueue, metadata: { name: ${fallbackQueue} }, spec: { largeValues: { above: 256Ki } } }`;
 
 /** Prints the outcome of an ended run, and returns the exit code. */
 export async function reportRunOutcome(run: LocalRun, options: RunReportOptions): Promise<ExitCode> {
@@ -109,8 +100,7 @@ function formatOutcome({ state = '', duration = '', conditions }: WorkflowStatus
 
 /** Returns the traceback of a failure, or advice on how to fix it. Empty if there is neither. */
 async function detailsOf(run: LocalRun, failure: StepFailure, { failureDetailsOf }: SummaryContext): Promise<string> {
-  const { taskId, type, message = '' } = failure;
-  if (type === 'ResultTooLarge' && message.includes('set largeValues')) return largeValuesAdvice;
+  const { taskId } = failure;
   if (taskId === undefined) return '';
   return failureDetailsOf(taskId) ?? framesIn((await run.tracebackOf(taskId)) ?? '').join('\n');
 }

@@ -72,6 +72,10 @@ export function classifyStoreError(
 export const missingResultsMessage = 'results of its list are not in the Redis of the run';
 
 export const unavailableArgumentMessage = 'an argument could not be loaded';
+export const registerTypeAdvice: string =
+  'return plain values, such as str() of a path or asdict() of a dataclass, or register the type with ' +
+  'kombu.utils.json.register_type in each app that sends or receives it';
+
 export const binaryNeedsStoreMessage =
   "the step has `binary: true`, so its result must be written to an object store or volume, but this worker's " +
   'connection Secret names none; add the values key to that Secret, or remove `binary: true` from the step';

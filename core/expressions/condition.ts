@@ -23,7 +23,7 @@ import type { SyntaxNode } from './syntax.ts';
 const exactDigits = 64;
 
 /**
- * Stands for a part of a binary result that its preview omits. CEL has no such type, so a condition that uses the part
+ * Stands for an inline value, or a part of a binary result that its preview omits. CEL has no such type, so a condition that uses the part
  * fails, instead of deciding by a wrong value.
  */
 const unreadable = Symbol('omitted');
@@ -35,8 +35,16 @@ const unreadable = Symbol('omitted');
 const revive: SourceReviver = (_key, value, { source }) => {
   if (typeof value === 'number') return isExact(source) ? BigInt(source) : value;
   if (isOmitted(value)) return unreadable;
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? new Map(Object.entries(value)) : value;
+  return typeof value === 'object' && value !== null && !Array.isArray(value) ? mapOf(Object.entries(value)) : value;
 };
+
+/** A type that is registered with kombu also has the fields of the object that its encoder has returned. */
+function mapOf(entries: readonly (readonly [string, unknown])[]): unknown {
+  const map = new Map(entries);
+  const encoded = map.size === 2 && map.has('__type__') ? map.get('__value__') : undefined;
+  if (encoded === unreadable) return unreadable;
+  return encoded instanceof Map ? new Map([...(encoded as Map<string, unknown>), ...map]) : map;
+}
 
 /** The data that a condition can read. */
 export interface ConditionScope {
@@ -91,8 +99,16 @@ export const parseCondition: (text: string) => Result<Condition, string> = memoi
  */
 export function evaluateCondition(condition: Condition, scope: ConditionScope): Result<boolean, string> {
   const values = valuesFor(condition, scope);
-  return values.ok ? evaluateToBoolean(condition, values.value) : values;
+  if (!values.ok) return values;
+  const evaluated = evaluateToBoolean(condition, values.value);
+  if (evaluated.ok) return evaluated;
+  const texts = [scope.result, ...condition.resultNames.map(scope.stepResult)];
+  return texts.some((text) => text?.includes('"__type__"')) ? fail(`${evaluated.error}; ${typedValueHint}`) : evaluated;
 }
+
+const typedValueHint =
+  'a registered type has only the fields that its encoder returns, and any other encoding, such as the text of a ' +
+  'date, is in its field __value__';
 
 function valuesFor(condition: Condition, scope: ConditionScope): Result<Readonly<Record<string, unknown>>, string> {
   const values: Record<string, unknown> = { run: new Map(Object.entries(scope.run)) };
@@ -160,7 +176,7 @@ function convert(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(convert);
   if (isOmitted(value)) return unreadable;
-  return new Map(Object.entries(value).map(([key, item]) => [key, convert(item)]));
+  return mapOf(Object.entries(value).map(([key, item]) => [key, convert(item)]));
 }
 
 function isExact(source: string | undefined): source is string {

@@ -157,8 +157,8 @@ function describeEvaluationError(error: unknown, text: string): string {
   const part = node === undefined ? text : text.slice(node.start, node.end);
   if (code === 'unsupported_type')
     return (
-      `the condition cannot be evaluated: ${shorten(part)} is only in the value store; a condition can read the ` +
-      'small fields of a binary result, unless it was stored before 0.9.0, but not its arrays or long fields'
+      `the condition cannot be evaluated: ${shorten(part)} uses an array, a tensor, a frame or a long field beside ` +
+      'them, which only tasks can read; return what the condition needs as a plain value, for example with item()'
     );
   return `the condition cannot be evaluated: ${code.replaceAll('_', ' ')} at ${shorten(part)}`;
 }

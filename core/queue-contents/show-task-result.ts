@@ -9,6 +9,7 @@ import {
   statusOf,
   type StoredResult,
 } from '../celery/results/result-meta.ts';
+import { hasInlineValue } from '../celery/values/inline-value.ts';
 import { neutralizeReferences } from '../celery/values/large-value.ts';
 import { dataApiGroupVersion } from '../resources/queue-contents/data-api-group.ts';
 import type { TaskResultFields } from '../resources/queue-contents/task-result.ts';
@@ -58,6 +59,7 @@ function outcomeOf(result: StoredResult, maxCharacters: number): Partial<TaskRes
     state,
     ...defined({
       result: error === undefined ? shorten(neutralizeReferences(result.resultText), maxCharacters) : undefined,
+      hasArrays: hasInlineValue(result.resultText) || undefined,
       error: error && shorten(error, maxCharacters),
       traceback: traceback === null ? undefined : shorten(traceback, maxCharacters),
       doneTime: dateDone ?? undefined,

@@ -59,7 +59,7 @@ def load(split: str) -> list[dict]:
 
 @app.task
 def preprocess(tickets: list[dict]) -> list[dict]:
-    vectors = encoder().embed([ticket['text'] for ticket in tickets]).tolist()
+    vectors = encoder().embed([ticket['text'] for ticket in tickets])
     return [{'label': TEAMS.index(ticket['team']), 'vector': vector} for ticket, vector in zip(tickets, vectors)]
 
 
@@ -74,7 +74,8 @@ def train(self: Task, samples: list[dict], epochs: int) -> dict:
         optimizer.load_state_dict(saved['optimizer'])
         first_epoch = saved['epochs']
 
-    data = TensorDataset(*(torch.tensor([sample[key] for sample in samples]) for key in ('vector', 'label')))
+    embeddings = torch.stack([sample['vector'] for sample in samples])  # Tensors arrive on the CPU.
+    data = TensorDataset(embeddings, torch.tensor([sample['label'] for sample in samples]))
     loader = DataLoader(data, batch_size=8, shuffle=True, num_workers=2, persistent_workers=True)
     for epoch in range(first_epoch + 1, epochs + 1):
         for vectors, labels in loader:

@@ -59,6 +59,11 @@ def test_a_shared_bytearray_result_reaches_a_deduplicated_binary_step_unchanged_
     assert [(value, type(value)) for (value,) in values] == [(b'\xff', bytearray), (b'\xff', bytes)]
 
 
+def test_a_result_that_json_refuses_reaches_a_deduplicated_step_that_encodes_arrays():
+    task = task_with()
+    assert outcome_in(sent([bytearray(b'a')], task), task, encodes_arrays=True).result == [bytearray(b'a')]
+
+
 def test_a_deduplicated_call_gets_a_placeholder_for_a_result_that_cannot_be_serialized():
     task = task_with()
     assert isinstance(outcome_in(sent(object(), task), task).result, Unencodable)

@@ -18,6 +18,7 @@ import { streamHeader, listReadLimits } from '#core/celery/values/streamed-argum
 import { copyResultsHeader, copyResultsTask } from '#core/celery/results/copy-request.ts';
 import { errbackHeader } from '#core/celery/carrier.ts';
 import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
+import { arraysHeader, inlineKey, inlineUrl } from '#core/celery/values/inline-value.ts';
 import { joinHeader } from '#core/celery/values/join-header.ts';
 import * as largeValue from '#core/celery/values/large-value.ts';
 import { heldOnlyArgument } from '#core/celery/control/inspection.ts';
@@ -187,6 +188,10 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     KEPT_RESULTS_KEY: new RunKeys('').kept('{run}'),
     VALUE_RANGE_KEY: largeValue.rangeKey,
     BINARY_HEADER: binaryHeader,
+    ARRAYS_HEADER: arraysHeader,
+    INLINE_KEY: inlineKey,
+    INLINE_URL: inlineUrl,
+    REGISTER_TYPE_ADVICE: refusals.registerTypeAdvice,
     TENSOR_KEY: defaultTensorKey,
     PREVIEW_FIELD: previewField,
     MAX_PREVIEW_LENGTH: maxPreviewLength,

@@ -54,8 +54,8 @@ export function testLargeValues(onVolume: EffectsLab, inBucket: EffectsLab): voi
     await deleteExpired(lab, run48);
     await expect.poll(storedSizes, patiently).toEqual([]);
 
-    const refused = await lab.run('refused', { task: 'make_text', args: [2], queue: 'plain' });
-    expect(refused).toMatchObject({ state: 'Failed', failures: [{ type: 'ResultTooLarge' }] });
+    const byDefault = await lab.run('by-default', { task: 'make_text', args: [2], queue: 'plain' });
+    expect(byDefault).toMatchObject({ state: 'Succeeded', result: { bytes: 2 * MIB + 2 } });
     await lab.clear();
   });
 }

@@ -191,6 +191,14 @@ test("the final result of a Celery client's canvas stays in Redis up to 1 MiB, e
   expect(messages.map(({ headers }) => headers.get('arpeggio_values_above'))).toEqual(['1000', '1048576']);
 });
 
+test('the workers of a sent canvas are not asked to encode arrays, so its results stay as in Celery', async () => {
+  const route = { carriesErrbacks: true };
+  const canvas = sent(sig('a'));
+  const [ofCanvas] = await messagesOf(canvas, route);
+  const [ofWorkflow] = await messagesOf({ ...canvas, spec: { task: 'a' } }, route);
+  expect([ofCanvas, ofWorkflow].map((message) => message?.headers.has('arpeggio_arrays'))).toEqual([false, true]);
+});
+
 describe('a WorkflowTemplate that a Celery client calls by name', () => {
   function called(more?: Partial<TaskMessageDraft>): Workflow {
     const template = { metadata: { name: 'train' }, spec: { chain: [{ task: 'a' }, { task: 'b' }] } };

@@ -73,7 +73,7 @@ describe('a `when` condition on a binary result that is stored outside Redis', (
     'fails instead of guessing if it reads a large field: %s',
     async (when) => {
       const run = await runWorkflow({ chain: [train, { task: 'mark', when }] }, { tasks });
-      expect(JSON.stringify(run.failures)).toContain('is only in the value store');
+      expect(JSON.stringify(run.failures)).toContain('which only tasks can read');
     },
   );
 });

@@ -159,6 +159,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/worker-pools/ejected-pod-latency.test.ts': 'threads and TypeScript',
   'test/integration/worker-pools/healthy-pods.test.ts':
     'each runtime on its second broker, further pool types, released siblings, and the return after a minute',
+  'test/gpu/values.test.ts': 'the real PyTorch on the CPU',
   'test/integration/worker-pools/gpus.test.ts':
     'RabbitMQ, further pool types and faults of the driver, MIG and sharing',
   'test/integration/workflows/undone-releases.test.ts': 'the other pairs of runtime and broker, and attached workers',

@@ -42,7 +42,9 @@ export async function pullRun(call: Invocation): Promise<number> {
   const path = textOption(call, 'filename') ?? `${name}.run.json`;
   write(call, path, text);
   const again =
-    absent === 0 ? '' : `; ${absent} more tasks will run again, because their results have expired or are too large`;
+    absent === 0
+      ? ''
+      : `; ${absent} more tasks will run again, because their results have expired, are too large or have arrays`;
   call.terminal.err(`saved the spec of ${name} and ${pluralize(results.length, 'result')} to ${path}${again}\n`);
   if (isTruncated)
     call.terminal.err(
@@ -74,6 +76,8 @@ function pulledResult(
   found: StoredResult | undefined,
 ): PulledResult | undefined {
   // Skips results that refer to large values, which are in an object store that this machine may be unable to read.
-  if (found?.state !== 'Found' || stringifyKeepingNumbers(found.value).includes(urlKey)) return undefined;
+  // Arrays are shown as lists, which the next step must not get in their place.
+  if (found?.state !== 'Found' || found.hasArrays || stringifyKeepingNumbers(found.value).includes(urlKey))
+    return undefined;
   return { step, member, path, task, result: found.value };
 }

@@ -11,7 +11,7 @@ import type { Cluster } from '../cluster.ts';
 import { dataResources } from './read-run.ts';
 
 export type StoredResult =
-  | { readonly state: 'Found'; readonly value: unknown }
+  | { readonly state: 'Found'; readonly value: unknown; readonly hasArrays: boolean }
   | { readonly state: 'Failed'; readonly error: string }
   /** The backend has only an intermediate state, such as STARTED or a progress report. */
   | { readonly state: 'Unfinished'; readonly stored: string }
@@ -60,13 +60,13 @@ export async function readResult({ client }: Cluster, namespace: string, taskId:
 }
 
 /** The data API truncates results to about 64,000 characters. Longer ones are reported as `TooLong`. */
-function storedResultOf({ state, result, error, bytes }: TaskResultFields): StoredResult {
+function storedResultOf({ state, result, error, bytes, hasArrays = false }: TaskResultFields): StoredResult {
   if (error !== undefined) return { state: 'Failed', error };
   // For a very long result, even the state may be unknown.
   if (state !== 'SUCCESS' && state !== '') return { state: 'Unfinished', stored: state };
   if (result === undefined) return { state: 'TooLong', bytes };
   try {
-    return { state: 'Found', value: parseKeepingNumbers(result) };
+    return { state: 'Found', value: parseKeepingNumbers(result), hasArrays };
   } catch {
     // The JSON was truncated, and ends in an ellipsis.
     return { state: 'TooLong', bytes };

@@ -19,9 +19,6 @@ import { ProcessPool } from './process-pool.ts';
 const shutdownGraceMs = 5_000;
 
 const workerLostPattern = /^WorkerLostError\(.Worker exited prematurely: (.*)\..\)$/;
-const notJsonAdvice =
-  "The task's result must be JSON-serializable: return lists, dictionaries, strings and numbers. For NumPy " +
-  'arrays, set binary: true on the step.';
 
 export interface PythonTasksOptions {
   readonly choice: PythonTarget;
@@ -166,7 +163,6 @@ function formatFailureDetails({ error, traceback }: JobEnd): string {
   // is kept.
   const [first = ''] = (traceback ?? '').split(/(?<!exception:|occurred:)\n\n(?=Traceback \(most)/);
   const frames = userPythonFrames(first);
-  if (frames === '' && error?.startsWith('EncodeError') === true) return notJsonAdvice;
   const [, how] = workerLostPattern.exec(error ?? '') ?? [];
   return [frames, how === undefined ? '' : adviceForExit(how, frames)].filter((text) => text !== '').join('\n');
 }

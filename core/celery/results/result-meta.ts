@@ -10,6 +10,7 @@ import { malformed, type DecodeError } from '../decode-error.ts';
 import { addedField, clearedField, decodeCleared, type Clearable } from '../headers/continuation-placeholders.ts';
 import { copyMark } from './result-copy.ts';
 import { mergedIntoField } from '../headers/running-primary.ts';
+import { markInlineValues } from '../values/inline-value.ts';
 import { splitPreview, withPreview } from '../values/large-value.ts';
 import { previewField } from '../values/preview.ts';
 
@@ -62,7 +63,7 @@ export interface ResultMeta {
   readonly worker?: string | undefined;
   /** The task's name, as Celery stores it with `result_extended`. */
   readonly name?: string;
-  /** The result is a reference to a large value (`large-value.ts`). */
+  /** The result is a reference to a large value (`large-value.ts`), or has inline values (`inline-value.ts`). */
   readonly isReference?: boolean | undefined;
   /** The id of the primary call, if this task was merged into one as a duplicate. */
   readonly mergedInto?: string | undefined;
@@ -217,7 +218,8 @@ function valueOf(
 ): Pick<StoredResult, 'resultText' | 'isReference'> {
   const isReference = meta['arpeggio_value'] === 'reference';
   const preview = isReference && previewField in meta ? spanText(text, previewField) : undefined;
-  return { resultText: withPreview(spanText(text, 'result'), preview), isReference };
+  const result = spanText(text, 'result');
+  return { resultText: isReference ? withPreview(markInlineValues(result), preview) : result, isReference };
 }
 
 const statusPrefix = /^\{\s*"status":\s*"([^"\\]*)"/;

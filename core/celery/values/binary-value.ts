@@ -1,8 +1,9 @@
 import { stringifyJson, type JsonText } from '../../base/json-text.ts';
 
 /*
- * Encodes and decodes the result of a step with `binary`. It is one object in the value store, passed by an ordinary
- * reference. The object is a safetensors file, so that a client can read it without Arpeggio:
+ * Encodes and decodes a value with bytes, arrays, tensors or frames. It is one object in the value store, passed by an
+ * ordinary reference, or an inline value (`inline-value.ts`).
+ * The object is a safetensors file, so that a client can read it without Arpeggio:
  *
  * - 8 bytes, little-endian: the length of the header. They end in zero bytes, which JSON never contains.
  * - The header, as JSON. Each tensor has an entry under its number. `__metadata__.value` is the JSON of the result, in
@@ -28,6 +29,7 @@ export const itemBytes = {
   U16: 2,
   I16: 2,
   F16: 2,
+  BF16: 2,
   U32: 4,
   I32: 4,
   F32: 4,
@@ -55,8 +57,17 @@ export interface Placeholder {
    * safetensors lacks.
    */
   readonly as?: string;
-  /** With `numpy`: the type as the format `.npy` describes it. The placeholder then also has `shape`. */
+  /** With `numpy`: the type as the format `.npy` describes it. */
   readonly descr?: unknown;
+  /** The shape of an array whose type safetensors lacks. Its tensor is raw bytes. */
+  readonly shape?: readonly number[];
+  /**
+   * The package that Python needs for the value. `pandas` is an Arrow IPC stream. With `torch` and `pandas`, `as` and
+   * `descr` only make workers of 0.10.0 fail.
+   */
+  readonly library?: 'numpy' | 'torch' | 'pandas';
+  /** With `torch`: the name of its type, such as `bfloat16`. */
+  readonly dtype?: string;
 }
 
 export interface BinaryValue {

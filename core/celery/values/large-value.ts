@@ -1,5 +1,6 @@
 import { stringifyJson, type JsonText } from '../../base/json-text.ts';
 import type { TaskMessageDraft } from '../task-message.ts';
+import { hasInlineValue, isInlineValue, markInlineValues, withArraysAsLists } from './inline-value.ts';
 
 /*
  * References to large values. A large result is written to the connection's value store, and a small JSON object is
@@ -31,7 +32,7 @@ export const referenceArgumentsHeader = 'arpeggio_given_values';
 export const largeValuesTask = 'arpeggio.with_large_values';
 
 /**
- * The same for the references of `list-parts.ts`, and for steps with `stream` or `binary`. The header is then
+ * The same for the references of `list-parts.ts`, for inline values, and for steps with `stream` or `binary`. The header is then
  * `[mark, task, 2]`.
  */
 export const largeListsTask = 'arpeggio.with_large_lists';
@@ -91,6 +92,7 @@ export function referenceText({ url, bytes, items, preview }: ResultReference): 
 }
 
 const previewStart = ',"preview":';
+const referenceStart = /^\{\s*"arpeggio\.dev\/value"/;
 
 /** Adds a preview to the reference of a task's result. */
 export function withPreview(text: JsonText, preview: JsonText | undefined): JsonText {
@@ -100,7 +102,7 @@ export function withPreview(text: JsonText, preview: JsonText | undefined): Json
 
 /** The inverse of `withPreview`. */
 export function splitPreview(text: JsonText): { readonly bare: JsonText; readonly preview?: JsonText } {
-  const at = text.indexOf(previewStart);
+  const at = referenceStart.test(text) ? text.indexOf(previewStart) : -1;
   if (at === -1) return { bare: text };
   return { bare: `${text.slice(0, at)}}` as JsonText, preview: text.slice(at + previewStart.length, -1) as JsonText };
 }
@@ -115,7 +117,7 @@ export function sliceText({ url, bytes }: ValueReference, { from, count, of }: S
  * the keys. Undefined if the text is not a reference.
  */
 export function fieldReference(stored: JsonText, field: readonly string[]): JsonText | undefined {
-  return stored.startsWith(storedPrefix)
+  return stored.startsWith(storedPrefix) && !isInlineValue(stored)
     ? (`${stored.trimEnd().slice(0, -1)},"field":${stringifyJson(field)}}` as JsonText)
     : undefined;
 }
@@ -128,10 +130,10 @@ const reference =
  * the value store.
  */
 export function toRunStateText(text: JsonText, isReference: boolean): JsonText {
-  if (!isReference) return neutralizeReferences(text);
+  if (!isReference) return withoutMarks(text);
   const { bare, preview } = splitPreview(text);
   const found = reference.exec(bare);
-  if (found === null) return neutralizeReferences(text);
+  if (found === null) return markInlineValues(withoutMarks(text));
   const { 1: url = '', 2: bytes = '', 3: items } = found;
   // A run stores the preview as a string, so that a regular expression finds the end of the reference.
   if (items === undefined)
@@ -140,8 +142,13 @@ export function toRunStateText(text: JsonText, isReference: boolean): JsonText {
   return `[${of === 0 ? '' : sliceText({ url, bytes: Number(bytes) }, { from: 0, count: of, of })}]` as JsonText;
 }
 
-/** Removes the marks from the references in a text, so that they are plain data and are never resolved. */
+/** Turns a value stored by a run into plain data, for a reader that resolves no references. */
 export function neutralizeReferences(text: JsonText): JsonText {
+  return hasReference(text) ? withoutMarks(withArraysAsLists(text)) : text;
+}
+
+/** Removes the marks from the references in a text, so that they are never resolved. */
+export function withoutMarks(text: JsonText): JsonText {
   if (!hasReference(text)) return text;
   const withPreviews = storedReferences(text).filter(({ preview, field }) => preview !== undefined && !field);
   const plain = replaceReferences(text, withPreviews, (_, found) => referenceText(found));
@@ -178,7 +185,8 @@ export function withMarkedValues(
 ): TaskMessageDraft {
   const { argsText, kwargsText, deliveryTag: mark, headers = [], task } = draft;
   if (!isNew && !hasReference(argsText) && !hasReference(kwargsText)) return draft;
-  const header = isNew || hasListParts(argsText) || hasListParts(kwargsText) ? [mark, task, 2] : [mark, task];
+  const hasParts = [argsText, kwargsText].some((text) => hasListParts(text) || hasInlineValue(text));
+  const header = isNew || hasParts ? [mark, task, 2] : [mark, task];
   return {
     ...draft,
     argsText: markReferences(argsText, mark),

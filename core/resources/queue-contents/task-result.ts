@@ -13,6 +13,10 @@ export const taskResultSchema = z
         'What the task returned, as JSON text. Absent if the task failed, or if the text is too long to be shown.',
       )
       .exactOptional(),
+    hasArrays: z
+      .boolean()
+      .describe('True if the result has arrays, tensors or frames, which `result` shows as lists and bytes.')
+      .exactOptional(),
     error: z.string().describe('The type of the error with which the task failed, and its message.').exactOptional(),
     traceback: z.string().describe('The traceback of the error with which the task failed.').exactOptional(),
     doneTime: z.string().describe('When the task ended. Absent while it runs.').exactOptional(),

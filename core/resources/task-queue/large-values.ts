@@ -15,7 +15,8 @@ export const largeValuesSchema = z
   .describe(
     "Stores large results of this queue's tasks outside Redis, in the object store or on the volume that the " +
       'key `values` of the connection Secret names. Only a reference is passed on, but the receiving task sees ' +
-      'the value. This field has no effect if the Secret names neither.',
+      "the value. This field has no effect if the Secret names neither. Without it, a Workflow's results go there " +
+      'only if they exceed the size limit for Redis.',
   );
 
 const unitBytes: Readonly<Record<string, number>> = { Ki: 1024, Mi: 1024 ** 2 };

@@ -101,9 +101,9 @@ export const dataFields = {
     .boolean('must be true or false')
     .exactOptional()
     .describe(
-      'If true, the result may hold bytes and arrays. They are stored as raw bytes, not JSON, so NumPy and ' +
-        'typed arrays keep their types in the next task. The connection Secret must name a store in its key ' +
-        '`values`.',
+      'If true, bytes and typed arrays in the result are stored as raw bytes, not JSON. They keep their types in ' +
+        'the next task. The arrays of a Python task need no option. The connection Secret must name a store in its ' +
+        'key `values`.',
     ),
 } as const;
 

@@ -5,6 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { evaluateCondition } from '#core/expressions/condition.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 import { hasBinaryStep } from '#core/canvas/read-values.ts';
+import { replaceInlineValues } from '#core/celery/values/inline-value.ts';
 import { hasListParts, hasReference, replaceReferences, storedReferences } from '#core/celery/values/large-value.ts';
 import { omittedText } from '#core/celery/values/preview.ts';
 import type { ElementState } from '#core/workflow/evaluate/element-state.ts';
@@ -71,10 +72,14 @@ function readForCondition(plan: Plan, value: () => JsonText | undefined): JsonTe
   try {
     const text = value();
     if (text === undefined || !hasReference(text)) return text;
-    if (hasListParts(text) || !hasBinaryStep(plan)) return tooLong;
-    return replaceReferences(text, storedReferences(text), (_, { preview }) => preview ?? omittedText);
+    const references = storedReferences(text);
+    const isLongJson = !hasBinaryStep(plan) && references.some(({ preview }) => preview === undefined);
+    if (hasListParts(text) || isLongJson) return tooLong;
+    const previews = replaceReferences(text, references, (_, { preview }) => preview ?? omittedText);
+    return replaceInlineValues(previews, omittedText);
   } catch (error) {
-    if (error instanceof TextsLeft && error.length > limits.conditionValueBytes) return tooLong;
+    // A shorter value is fetched, because most of it may be inline values.
+    if (error instanceof TextsLeft && error.length > limits.listBytes) return tooLong;
     throw error;
   }
 }

@@ -6,6 +6,7 @@ import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
+import { bytesLeftOut, inlineUrl } from '#core/celery/values/inline-value.ts';
 import { largeListsTask, largeValuesTask, toRunStateText } from '#core/celery/values/large-value.ts';
 import type { StoredResult } from '#core/celery/results/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -63,10 +64,12 @@ function observationOf(
 ): Observation | undefined {
   const at = attemptFieldsOf(fields, workerOf(stored));
   switch (stored.status) {
-    case 'SUCCESS':
-      if (isLongerThan(stored.resultText, resultBytes))
-        return { ...at, seen: 'TooLarge', bytes: utf8Length(stored.resultText) };
-      return { ...at, seen: 'Succeeded', ...successOf(stored) };
+    case 'SUCCESS': {
+      const bytes = excessiveSizeOf(stored, resultBytes);
+      return bytes === undefined
+        ? { ...at, seen: 'Succeeded', ...successOf(stored) }
+        : { ...at, seen: 'TooLarge', bytes };
+    }
     case 'FAILURE':
       return {
         ...at,
@@ -82,6 +85,11 @@ function observationOf(
     default:
       return customState.test(stored.status) ? { ...at, seen: 'Reported', report: reportOf(stored) } : undefined;
   }
+}
+
+function excessiveSizeOf({ resultText, isReference }: StoredResult, resultBytes: number): number | undefined {
+  if (isLongerThan(resultText, resultBytes)) return utf8Length(resultText);
+  return isReference ? bytesLeftOut(resultText) : undefined;
 }
 
 function attemptFieldsOf({ step, member, attempt }: TaskIdFields, worker: string | undefined) {
@@ -119,18 +127,24 @@ function failureOf(stored: StoredResult): Failure {
   const unknown = stored.excType === 'NotRegistered' ? (stored.excMessageText ?? '') : '';
   if (unknown.includes(largeValuesTask)) return engineFailure('ValueUnavailable', largeValuesUnsupportedMessage);
   if (unknown.includes(largeListsTask)) return engineFailure('ValueUnavailable', longListsUnsupportedMessage);
+  // Workers of 0.10.0 take an inline value for a reference that they cannot follow. Remove in 0.12.0.
+  if (stored.excType === 'ValueUnavailable' && stored.resultText.includes(` bytes is in ${inlineUrl}, but`))
+    return engineFailure('ValueUnavailable', olderWorkerMessage);
   const traceback = stored.traceback === null ? nullText : stringifyJson(stored.traceback);
   return cutFailure({ exc: stored.resultText, traceback, worker: workerOf(stored) });
 }
 
 const largeValuesUnsupportedMessage =
   "the task's arguments include large values passed by reference, which only workers of a WorkerPool can read; " +
-  'serve its queue with a pool whose image supports largeValues, or remove largeValues from the queue of the ' +
-  'tasks that return them';
+  'serve its queue with a WorkerPool, or keep those results below the size limit and any largeValues of their queue';
 
 const longListsUnsupportedMessage =
-  'the task receives a list that is too long for a message, or uses stream or binary, and its worker cannot ' +
-  'read such values; serve its queue with a WorkerPool';
+  'the task receives an array, a tensor, a frame or a list that is too long for a message, or uses stream or binary, ' +
+  'and its worker cannot read such values; serve its queue with a WorkerPool';
+
+const olderWorkerMessage =
+  'the task receives an array, a tensor or a frame, which only workers of Arpeggio 0.11.0 or later can read; ' +
+  'upgrade the workers of its queue';
 
 /**
  * Returns the worker that stored a result. With `STARTED`, every worker includes its name. Otherwise Arpeggio's workers

@@ -2,7 +2,8 @@
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { Plan } from '#core/canvas/plan.ts';
 
-export type ResultLimits = Pick<PayloadLimits, 'resultBytes'> & Partial<Pick<PayloadLimits, 'listBytes'>>;
+export type ResultLimits = Pick<PayloadLimits, 'resultBytes'> &
+  Partial<Pick<PayloadLimits, 'listBytes' | 'byReference'>>;
 
 /**
  * A batch gets a higher limit, because it returns the results of all its items as one list. Celery has no limit, so a

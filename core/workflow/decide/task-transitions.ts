@@ -146,10 +146,17 @@ function tooLarge({ plan, step }: Attempt, bytes: number, payloadLimits: RecordC
   const size = `the result is ${bytes} bytes, which exceeds the limit of ${limit}; `;
   const remedy =
     step.batch === undefined
-      ? `set largeValues of its TaskQueue, or store it elsewhere and return a reference to it; ${raiseLimitHint(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
+      ? `${storeAdvice(plan, payloadLimits)}return a reference to it; ${raiseLimitHint(plan.sent === undefined ? 'resultBytes' : 'listBytes')}`
       : `a batch's results are written to a value store only if a later step uses them; use a smaller batch, or ` +
         `return references; ${raiseLimitHint(limit === payloadLimits.listBytes ? 'listBytes' : 'resultBytes')}`;
   return ended(step, 'Failed', engineFailure('ResultTooLarge', `${step.path}: ${size}${remedy}`));
+}
+
+function storeAdvice({ sent }: Plan, { byReference }: RecordContext['payloadLimits']): string {
+  if (sent !== undefined) return 'set largeValues of its TaskQueue, or ';
+  return byReference === undefined
+    ? 'add a value store to the connection, or '
+    : 'the value store is for results in pools that no map or condition reads; ';
 }
 
 /** Celery reports expired tasks as REVOKED too (celery/worker/request.py, 5.7.0). For users that is a failure. */

@@ -2,6 +2,7 @@
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/canvas/plan.ts';
 import { headerFields, mergeClientHeaders, type HeaderFields } from '#core/celery/headers/client-headers.ts';
+import { arraysHeader, type Arrays } from '#core/celery/values/inline-value.ts';
 import { joinHeader, type Join } from '#core/celery/values/join-header.ts';
 import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/values/large-value.ts';
 import { keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
@@ -14,6 +15,7 @@ import type { Slot } from '../state/slots.ts';
 interface Attempt {
   readonly slot: Pick<Slot, 'attempt' | 'lost'>;
   readonly valuesAbove: number | undefined;
+  readonly arrays: Arrays | undefined;
   readonly join: Join | undefined;
   readonly trace: TraceHeaders | undefined;
   /** Further headers of Arpeggio. */
@@ -27,14 +29,14 @@ interface Attempt {
 export function headersOf(
   { uid, plan }: { readonly uid: string; readonly plan: Plan },
   { step, member }: { readonly step: TaskStep; readonly member: number },
-  { slot: { attempt, lost }, valuesAbove, join, trace, more }: Attempt,
+  { slot: { attempt, lost }, valuesAbove, arrays, join, trace, more }: Attempt,
 ): HeaderFields {
   const { index, retry, cache, binary } = step;
   const headers = new Map([...more, [keyHeader, stringifyJson(`${uid}/${index}/${member}`)]]);
   if (retry?.onLost === 'Fail') headers.set(onLostHeader, stringifyJson('Fail'));
   if (escalatesAfterDeath(retry, { attempt, retries: attempt - lost })) headers.set(maxDeathsHeader, stringifyJson(1));
   if (maySplit(step)) headers.set(maySplitHeader, stringifyJson(step.task));
-  setValueStoreHeaders(headers, { valuesAbove, join, binary }, cache && cacheFolderOf(uid, index, member));
+  setValueStoreHeaders(headers, { valuesAbove, arrays, join, binary }, cache && cacheFolderOf(uid, index, member));
   if (cache !== undefined) headers.set(nameWorkerHeader, stringifyJson(true));
   if (trace !== undefined) addTrace(headers, trace);
   if ((plan.sent ?? plan.caller) === undefined) return { headers };
@@ -49,13 +51,19 @@ function maySplit({ batch, immutable, retry }: TaskStep): boolean {
 /** Sets the headers that say which results go to the value store, and into which folder if not that of the run. */
 function setValueStoreHeaders(
   headers: Map<string, JsonText>,
-  { valuesAbove, join, binary }: Pick<Attempt, 'valuesAbove' | 'join'> & { readonly binary: true | undefined },
+  {
+    valuesAbove,
+    arrays,
+    join,
+    binary,
+  }: Pick<Attempt, 'valuesAbove' | 'arrays' | 'join'> & { readonly binary: true | undefined },
   folder: string | undefined,
 ): void {
   if (valuesAbove !== undefined) headers.set(valuesAboveHeader, stringifyJson(valuesAbove));
   if (join !== undefined) headers.set(joinHeader, stringifyJson({ ...join }));
-  if ((valuesAbove ?? join ?? binary) !== undefined && folder !== undefined)
-    headers.set(valuesInHeader, stringifyJson(folder));
+  if (arrays !== undefined) headers.set(arraysHeader, stringifyJson({ ...arrays }));
+  const mayStore = (valuesAbove ?? join ?? binary) !== undefined || arrays?.mayStore === true;
+  if (mayStore && folder !== undefined) headers.set(valuesInHeader, stringifyJson(folder));
 }
 
 function addTrace(headers: Map<string, JsonText>, trace: TraceHeaders): void {

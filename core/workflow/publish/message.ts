@@ -10,6 +10,7 @@ import { sentMessageOf, type Plan, type TaskStep, type Argument } from '#core/ca
 import { hasBinaryStep } from '#core/canvas/read-values.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import type { Arrays } from '#core/celery/values/inline-value.ts';
 import type { Join } from '#core/celery/values/join-header.ts';
 import { hasReference, withMarkedValues } from '#core/celery/values/large-value.ts';
 import { encodeStepIdHeader, mayRetryHeader, stepIdHeader } from '#core/celery/headers/step-id-header.ts';
@@ -58,6 +59,8 @@ export interface MessageForm {
   readonly carriesErrbacks: boolean;
   /** A longer result goes to the value store, and is passed by reference. If absent, every result is passed inline. */
   readonly valuesAbove?: number;
+  /** Set if a Celery worker encodes the arrays in the result. */
+  readonly arrays?: Arrays;
   /** The result becomes part of a list, and goes to the value store if that list is too long. */
   readonly join?: Join;
   /** Maximum size in a header of the ids of what follows a task. If absent, they are left out. */
@@ -211,6 +214,7 @@ function commonFieldsOf(
     ...headersOf({ uid: run.uid, plan }, due, {
       slot,
       valuesAbove: form.valuesAbove,
+      arrays: due.call.form === 'Plain' ? form.arrays : undefined,
       join: form.join,
       more: [
         ...mayRetryHeaderOf(due),

@@ -56,10 +56,11 @@ function visibleMessageOf(
   return isEngineFailure(failure) ? (error.own ?? error.message) : undefined;
 }
 
-/** Python's error for an array, a NumPy scalar or a tensor in a result. */
-const binaryTypeError = /Object of type (ndarray|memmap|bytearray|Tensor|bool_?|u?int\d+|float\d+) is not JSON/;
-const binaryAdvice =
-  'to return NumPy arrays and numbers, set binary: true on the step; for a tensor, return its numpy()';
+/** Python's error for an array, a NumPy scalar, a tensor or a frame in a result. */
+const arrayTypeError = /type (ndarray|memmap|bytearray|Tensor|DataFrame|Series|bool_?|u?int\d+|float\d+) is not JSON/;
+const arrayAdvice =
+  "only a Workflow's step in a WorkerPool of 0.11.0 or later can return it; elsewhere, convert it, or call " +
+  "kombu's register_type";
 
 /**
  * Celery ends the message of MaxRetriesExceededError with the task's arguments (celery/app/task.py, `retry`), and a
@@ -69,7 +70,7 @@ const argumentsOfRetry = /(Can\\?'t retry \S+\[.*?\]) args:.*/s;
 
 /** For a time limit, Celery's message is only the number of seconds (celery/worker/request.py, `on_timeout`). */
 function readableMessageOf({ type, module, message }: ParsedError): string {
-  if (type === 'EncodeError' && binaryTypeError.test(message)) return `${message}; ${binaryAdvice}`;
+  if (type === 'EncodeError' && arrayTypeError.test(message)) return `${message}; ${arrayAdvice}`;
   const isSeconds = module === 'billiard.exceptions' && type === 'TimeLimitExceeded' && /^\d+(\.\d+)?$/.test(message);
   if (isSeconds) return `the task ran longer than its time limit of ${message} s, and was terminated`;
   return message.replace(argumentsOfRetry, '$1');

@@ -4,6 +4,7 @@ import { elements, elementSpans } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { namedListOf, type MapStep } from '#core/canvas/plan.ts';
+import { isInlineValue } from '#core/celery/values/inline-value.ts';
 import { listItems } from '#core/celery/values/list-parts.ts';
 import { groupCount, type Grouping } from './item-groups.ts';
 import { TextsLeft, type TextOrUnfetched, type UnfetchedTexts } from './unfetched-texts.ts';
@@ -57,10 +58,15 @@ export function literalItems(map: MapStep): ItemLocator {
   }
 }
 
+const notSplit =
+  'is an array, a tensor or a frame, which only tasks can split; return a list instead, such as list(array) or ' +
+  "frame.to_dict('records')";
+
 /** The items of a list that arrived as one text. Throws `NotAList`. */
 export function itemsOfText(map: MapStep, text: JsonText | undefined): ItemLocator {
   const { path } = map;
   const spans = text === undefined ? undefined : elementSpans(text);
+  if (text !== undefined && isInlineValue(text)) throw new NotAList(`${path}: the input of the map ${notSplit}`);
   if (spans === undefined && namedListOf(map) !== undefined)
     throw new NotAList(
       `${path}: the result that map.over refers to is not a list; refer to a step that returns a list, or to a ` +
@@ -165,5 +171,6 @@ export function textsOfItems(items: MapItems, indexes: readonly number[]): reado
 export function unpacked(path: string, item: JsonText, index: number): readonly JsonText[] {
   const found = elements(item);
   if (found !== undefined) return found;
+  if (isInlineValue(item)) throw new NotAList(`${path}: item ${index} ${notSplit}`);
   throw new NotAList(`${path}: item ${index} is not a list, but with unpack each item must be a list of arguments`);
 }

@@ -3,6 +3,7 @@
 import { topLevelSpan, type Span } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { stepAt, type NamedValue, type Plan } from '#core/canvas/plan.ts';
+import { isInlineValue } from '#core/celery/values/inline-value.ts';
 import { fieldReference } from '#core/celery/values/large-value.ts';
 import { currentMembersAt } from '#core/workflow/state/passes.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -65,11 +66,31 @@ function spanOf(request: FieldRequest, value: JsonText): Span {
   let end = value.length;
   for (const [depth, key] of (request.named.field ?? []).entries()) {
     const text = value.slice(start, end) as JsonText;
-    const span = topLevelSpan(text, key);
-    if (span === undefined) throw noSuchField(request, depth, describeJsonType(text));
+    const span = fieldSpan(text, key);
+    if (span === undefined) throw noSuchField(request, depth, kindOf(text));
     [start, end] = [start + span[0], start + span[1]];
   }
   return [start, end];
+}
+
+/** The fields of a type that is registered with kombu are those of the object that its encoder has returned. */
+function fieldSpan(text: JsonText, key: string): Span | undefined {
+  const own = isInlineValue(text) ? undefined : topLevelSpan(text, key);
+  const encoded = own === undefined ? encodedSpan(text) : undefined;
+  if (encoded === undefined) return own;
+  const inner = fieldSpan(text.slice(...encoded) as JsonText, key);
+  return inner && [encoded[0] + inner[0], encoded[0] + inner[1]];
+}
+
+function encodedSpan(text: JsonText): Span | undefined {
+  return topLevelSpan(text, '__type__') && topLevelSpan(text, '__value__');
+}
+
+function kindOf(text: JsonText): string {
+  if (isInlineValue(text)) return 'an array, a tensor, a frame or a registered type that holds one';
+  const encoded = encodedSpan(text);
+  const kind = describeJsonType(text.slice(...(encoded ?? [])) as JsonText);
+  return encoded === undefined || kind === 'an object' ? kind : `a registered type that is encoded as ${kind}`;
 }
 
 /**

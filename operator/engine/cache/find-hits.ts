@@ -7,7 +7,7 @@ import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/cache/cache-entry.ts';
 import { otherImageOf } from '#core/cache/entry-images.ts';
 import { endsWithRelease, isOfRelease } from '#core/cache/entry-release.ts';
-import { neutralizeReferences, hasListParts, hasReference } from '#core/celery/values/large-value.ts';
+import { withoutMarks, hasListParts, hasReference } from '#core/celery/values/large-value.ts';
 import { joinListItems } from '#core/celery/values/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
@@ -137,7 +137,7 @@ export async function storeHits(
   const writes = whole.map(({ at, step, member, result: kept }) => {
     const { attempt } = readSlot(view.state.slots, at);
     const id = taskIdOf(identity, { step: step.index, member, attempt });
-    const result = { resultText: neutralizeReferences(kept), isReference: hasReference(kept) };
+    const result = { resultText: withoutMarks(kept), isReference: hasReference(kept) };
     return { id, text: encodeResultMeta({ id, status: 'SUCCESS', dateDone, ...result }) };
   });
   const expiresSeconds = view.plan.resultExpiry?.seconds;

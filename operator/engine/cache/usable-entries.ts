@@ -10,7 +10,7 @@ import { storedReferences } from '#core/celery/values/large-value.ts';
 import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
 import type { RunView } from '#core/workflow/evaluate/run-view.ts';
 import { joinFor } from '#core/workflow/publish/join.ts';
-import { valuesAboveOf } from '../ports/values-above.ts';
+import { arraysOf, valuesAboveOf } from '../ports/values-above.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { maxKeysPerPass, type CachedRoute, type CachedTask } from './call-keys.ts';
 
@@ -52,7 +52,7 @@ export function entryRequirementsOf(
 ): EntryRequirements {
   const maxBytes = resultLimitOf(view.plan, step.index, view.payloadLimits);
   const storedAbove = Math.min(valuesAboveOf(view, step, route) ?? Infinity, alsoStoredAbove(view, step, member));
-  const needsPreview = step.binary === true && tasksReadByConditions(view.plan).has(step.index);
+  const needsPreview = mayBeBinary(view, step) && tasksReadByConditions(view.plan).has(step.index);
   const fits = ({ result, folder, largeBytes, origin }: CacheEntry): boolean => {
     if (!acceptsRelease(policy, origin, code.release)) return false;
     if (needsPreview && storedReferences(result).some(({ preview }) => preview === undefined)) return false;
@@ -62,14 +62,18 @@ export function entryRequirementsOf(
 }
 
 /**
- * The size above which a result may go to the value store for other reasons than its route. A binary result always
- * does. A part of a list may at any size, because that depends on the other parts.
+ * The size above which a result may go to the value store for other reasons than its route. A binary result may
+ * at any size, and so may a part of a list, because that depends on the other parts.
  */
 function alsoStoredAbove(view: RunView, step: TaskStep, member: number): number {
-  if (step.binary === true) return 0;
+  if (mayBeBinary(view, step)) return 0;
   const join = joinFor(view, step, member);
   if (join === undefined) return Infinity;
   return tasksReadByConditions(view.plan).has(step.index) ? join.above : 0;
+}
+
+function mayBeBinary(view: RunView, step: TaskStep): boolean {
+  return step.binary === true || arraysOf(view, step)?.mayStore === true;
 }
 
 /**

@@ -5,6 +5,7 @@ import { raiseLimitHint } from '#core/base/payload-limits.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { runOutcomeTtlSeconds } from '#core/celery/results/result-expiry.ts';
+import { withArraysAsLists } from '#core/celery/values/inline-value.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { failedWithin, failureAt } from '#core/workflow/evaluate/failed-member.ts';
 import type { Failure } from '#core/workflow/state/failure.ts';
@@ -152,7 +153,10 @@ function rootValue(run: EndedRun): JsonText | Failure | MissingInput {
 
 function finalText({ plan, state, payloadLimits: { listBytes } }: RunView): JsonText {
   // The error must not advise a value store, which helps only tasks.
-  const text = valueOf(plan, { ...state, hasValueStore: true }, { step: 0, member: 0 });
+  const text = withArraysAsLists(
+    valueOf(plan, { ...state, hasValueStore: true }, { step: 0, member: 0 }),
+    listBytes / 8,
+  );
   if (!isLongerThan(text, listBytes)) return text;
   const remedy =
     'the results of the individual tasks are still available; return references instead of values; ' +

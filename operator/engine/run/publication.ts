@@ -24,7 +24,7 @@ import type { Outbox } from './outbox.ts';
 import type { TaskTelemetry } from './task-telemetry.ts';
 import type { DueAttempt } from '../backpressure/due-attempts.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
-import { valuesAboveOf } from '../ports/values-above.ts';
+import { arraysOf, valuesAboveOf } from '../ports/values-above.ts';
 
 /** The messages and other changes that result from the granted attempts. */
 export interface Publications {
@@ -224,7 +224,9 @@ function formFor(view: RunView, { step, member, route }: DueAttempt): MessageFor
   const { queue, carriesErrbacks } = route;
   const valuesAbove = valuesAboveOf(view, step, route);
   const maxChildrenBytes = childrenBytes[route.sentBy];
-  return { queue, carriesErrbacks, maxChildrenBytes, ...defined({ valuesAbove, join: joinFor(view, step, member) }) };
+  const arrays = carriesErrbacks ? arraysOf(view, step) : undefined;
+  const join = joinFor(view, step, member);
+  return { queue, carriesErrbacks, maxChildrenBytes, ...defined({ valuesAbove, arrays, join }) };
 }
 
 function tryBuildCall(

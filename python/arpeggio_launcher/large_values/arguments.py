@@ -67,8 +67,8 @@ def retry_with_values(
 ) -> Signature:
     """A retry needs these headers also if the app gives its own. A plain Celery worker must refuse it too."""
     sig, request = signature_of(task, request, *args, **kwargs), request or task.request
-    given = request.get(shared.GIVEN_VALUES_HEADER)
-    if given:
+    given = request.get(shared.GIVEN_VALUES_HEADER) or ()
+    if given or request.get(shared.ARRAYS_HEADER):
         own = {name: request.get(name) for name in OWN_HEADERS if request.get(name)}
         renamed = {'task': shared.GIVEN_LISTS_TASK} if len(given) > 2 else {}
         headers = sig.options['headers'] = {**own, **(sig.options.get('headers') or {}), **renamed}

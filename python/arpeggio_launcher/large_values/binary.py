@@ -1,4 +1,4 @@
-"""Encodes results that contain bytes or NumPy arrays as safetensors files, and decodes them.
+"""Encodes results that contain bytes, arrays, tensors or frames as safetensors files, and decodes them.
 
 The format is that of `core/celery/values/binary-value.ts`. NumPy is imported only to give a task an array, and
 nothing is pickled.
@@ -6,16 +6,18 @@ nothing is pickled.
 
 from __future__ import annotations
 
-import importlib
+import contextlib
 import json
 import struct
 import sys
 import uuid
 from typing import Any, NamedTuple
 
+from kombu.exceptions import EncodeError
 from kombu.utils import json as kombu_json
 
 from .. import shared_with_operator as shared
+from .libraries import MissingLibrary, bytes_of_frame, bytes_of_tensor, frame_in, is_instance, required, tensor_in
 
 # The types of safetensors, with NumPy's name and the letter of `struct`.
 TYPES = {
@@ -25,6 +27,7 @@ TYPES = {
     'U16': ('<u2', 'H'),
     'I16': ('<i2', 'h'),
     'F16': ('<f2', 'e'),
+    'BF16': ('bfloat16', 'H'),
     'U32': ('<u4', 'I'),
     'I32': ('<i4', 'i'),
     'F32': ('<f4', 'f'),
@@ -33,38 +36,79 @@ TYPES = {
     'F64': ('<f8', 'd'),
 }
 TYPES_BY_NUMPY = {numpy_name: name for name, (numpy_name, _) in TYPES.items()}
+TYPES_BY_TORCH = {
+    'bool': 'BOOL',
+    'bfloat16': 'BF16',
+    **{f'{kind}{bits}': f'{kind[0].upper()}{bits}' for kind in ('uint', 'int', 'float') for bits in (8, 16, 32, 64)},
+}
 LENGTH_BYTES = 8
+# Workers of 0.10.0 would take a tensor for an array, and a frame for bytes. With these fields they fail, and show the
+# text as the name of an unknown type. Remove in 0.12.0.
+REFUSED_BY_OLDER_WORKERS = {'as': 'numpy', 'descr': 'a tensor or frame that needs a worker of Arpeggio 0.11.0 or later'}
 
 
 class Tensor(NamedTuple):
     dtype: str
     shape: tuple[int, ...]
-    data: bytes | memoryview
-
-
-class NeedsNumPy(Exception):
-    pass
+    data: bytes | bytearray | memoryview
 
 
 def is_array(value: object) -> bool:
-    """An app that has not imported NumPy has no arrays."""
-    numpy = sys.modules.get('numpy')
-    return numpy is not None and isinstance(value, numpy.ndarray)
+    return is_instance(value, 'numpy', 'ndarray')
 
 
-def encode_binary(result: object) -> tuple[bytes, bool]:
-    """The object for the store, and whether it is binary. Without bytes and arrays it is the JSON of the result."""
+def is_list(value: Any) -> bool:
+    """The items of an array or a tensor are its rows."""
+    return isinstance(value, (list, tuple)) or (_has_rows(value) and value.ndim > 0)
+
+
+def item_of(items: Any, at: int) -> Any:
+    """A row is a copy, so that it does not keep the whole array in memory. A single number is a plain one."""
+    if not _has_rows(items):
+        return items[at]
+    if not is_array(items):
+        return items[at].item() if items.ndim == 1 and not items.is_complex() else items[at].clone()
+    return items[at].item() if items.ndim == 1 and items.dtype.kind in 'biuf' else items[at].copy()
+
+
+def items_of(items: Any) -> list[Any]:
+    """A tensor leaves its device in one copy, not in one for each row."""
+    rows = items.detach().cpu() if is_instance(items, 'torch', 'Tensor') else items
+    return [item_of(rows, at) for at in range(len(rows))]
+
+
+def _has_rows(value: object) -> bool:
+    return is_array(value) or is_instance(value, 'torch', 'Tensor')
+
+
+def encode_result(result: object, *, is_refused: bool = False) -> tuple[bytes, bool]:
+    """Like `encode_binary`, but raises EncodeError, as Celery does for a result that JSON cannot hold."""
+    try:
+        return encode_binary(result, is_refused=is_refused)
+    except Exception as error:  # PyTorch and Arrow have their own errors.
+        raise EncodeError(error) from None
+
+
+def encode_binary(result: object, *, is_refused: bool = False) -> tuple[bytes, bool]:
+    """The object for the store, and whether it is binary. Without bytes and arrays it is the JSON of the result.
+
+    `is_refused`: the step has no `binary`, and JSON has refused its result. What kombu can encode then stays JSON.
+    """
     mark, tensors = str(uuid.uuid4()), []
 
     class Encoder(kombu_json.JSONEncoder):
         def default(self, value: Any) -> Any:
-            if isinstance(value, (bytes, bytearray)) or is_array(value):
-                tensor, fields = _tensor_of(value)
-                tensors.append(tensor)
-                return {mark: str(len(tensors) - 1), **fields}
+            if is_refused or not (isinstance(value, (bytes, bytearray)) or is_array(value) or _is_number(value)):
+                with contextlib.suppress(TypeError):
+                    return super().default(value)
             if _is_number(value):
                 return float(value) if value.dtype.kind == 'f' else value.item()
-            return super().default(value)
+            found = _tensor_of(value)
+            if found is None:
+                return _encoded_by_kombu(value)
+            tensors.append(found[0])
+            library = {'library': 'numpy'} if is_refused and is_array(value) else {}
+            return {mark: str(len(tensors) - 1), **library, **found[1]}
 
     text = kombu_json.dumps(result, cls=Encoder)
     if not tensors:
@@ -74,7 +118,9 @@ def encode_binary(result: object) -> tuple[bytes, bool]:
     while f'"{key}"' in text:
         tries += 1
         key = f'{shared.TENSOR_KEY}{tries}'
-    return _file_of({'key': key, 'value': text.replace(mark, key)}, tensors), True
+    content = _file_of({'key': key, 'value': text.replace(mark, key)}, tensors)
+    tensors.clear()  # The class above holds them until the next garbage collection.
+    return content, True
 
 
 def decode_stored(content: bytes) -> Any:
@@ -101,13 +147,36 @@ def header_of(content: bytes) -> Any:
 
 
 def _is_number(value: Any) -> bool:
-    numpy = sys.modules.get('numpy')
-    return numpy is not None and isinstance(value, numpy.generic) and value.dtype.kind in 'biuf'
+    return is_instance(value, 'numpy', 'generic') and value.dtype.kind in 'biuf'
 
 
-def _tensor_of(value: Any) -> tuple[Tensor, dict[str, Any]]:
-    if not is_array(value):
+def _encoded_by_kombu(value: object) -> Any:
+    try:
+        return kombu_json.JSONEncoder().default(value)
+    except TypeError as error:
+        raise TypeError(f'{error}; {shared.REGISTER_TYPE_ADVICE}') from None
+
+
+def _tensor_of(value: Any) -> tuple[Tensor, dict[str, Any]] | None:
+    """The data of a value, and the fields of its placeholder. None for a type that has no binary form."""
+    if isinstance(value, (bytes, bytearray)):
         return Tensor('U8', (len(value),), value), {'as': 'bytearray' if isinstance(value, bytearray) else 'bytes'}
+    if is_instance(value, 'torch', 'Tensor'):
+        data, dtype, shape = bytes_of_tensor(value), str(value.dtype).rpartition('.')[2], tuple(value.shape)
+        fields = {'library': 'torch', 'dtype': dtype, **REFUSED_BY_OLDER_WORKERS}
+        if dtype in TYPES_BY_TORCH:
+            return Tensor(TYPES_BY_TORCH[dtype], shape, data), fields
+        return Tensor('U8', (len(data),), data), {**fields, 'shape': shape}
+    if is_instance(value, 'pandas', 'DataFrame', 'Series'):
+        stream, series = bytes_of_frame(value), {'series': value.name} if value.ndim == 1 else {}
+        return Tensor('U8', (len(stream),), stream), {'library': 'pandas', **series, **REFUSED_BY_OLDER_WORKERS}
+    if is_instance(value, 'numpy', 'generic'):
+        tensor, of_array = _tensor_of_array(sys.modules['numpy'].asarray(value))
+        return tensor, {**of_array, 'isScalar': True}
+    return _tensor_of_array(value) if is_array(value) else None
+
+
+def _tensor_of_array(value: Any) -> tuple[Tensor, dict[str, Any]]:
     numpy = sys.modules['numpy']
     if type(value) not in (numpy.ndarray, numpy.memmap):
         name = type(value).__name__
@@ -134,21 +203,25 @@ def _file_of(metadata: dict[str, str], tensors: list[Tensor]) -> bytes:
 
 
 def _value_of(tensor: Tensor, fields: dict[str, Any]) -> Any:
-    held_as = fields.get('as')
+    held_as, library, shape = fields.get('as'), fields.get('library'), tuple(fields.get('shape', tensor.shape))
+    if library == 'torch':
+        return tensor_in(tensor.data, fields['dtype'], shape)
+    if library == 'pandas':
+        return frame_in(tensor.data, fields)
     if held_as not in (None, 'numpy'):
         return bytearray(tensor.data) if held_as == 'bytearray' else bytes(tensor.data)
     try:
-        numpy = importlib.import_module('numpy')
-    except ImportError:
-        if held_as:
-            what = f'an argument has an array of the type {fields["descr"]}'
-            raise NeedsNumPy(f'{what}, which requires NumPy; add numpy to the image') from None
+        numpy = required('numpy', f'an array of the type {fields.get("descr", tensor.dtype)} in an argument')
+    except MissingLibrary:
+        if held_as or library:
+            raise
         return _lists_of(tensor)
     dtype = numpy.lib.format.descr_to_dtype(_descr_of(fields['descr'])) if held_as else TYPES[tensor.dtype][0]
     if numpy.dtype(dtype).hasobject:  # Its bytes would be read as pointers.
         raise ValueError('a stored array contains Python objects, which cannot be loaded safely')
     # The copy can be changed, and does not keep the whole object in memory.
-    return numpy.ndarray(fields.get('shape', tensor.shape), dtype, tensor.data).copy()
+    array = numpy.ndarray(shape, dtype, tensor.data).copy()
+    return array[()] if fields.get('isScalar') else array
 
 
 def _descr_of(descr: Any) -> Any:

@@ -6,6 +6,7 @@
 
 from __future__ import annotations
 
+import base64
 import copy
 import functools
 import json
@@ -13,10 +14,11 @@ from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Dict, Iterable, Iterator, Sequence, Tuple
 
-from kombu.utils.json import loads
+from kombu.utils.json import JSONEncoder, loads
 
 from .. import shared_with_operator as shared
-from .binary import NeedsNumPy, decode_stored, is_array
+from .binary import decode_stored, is_list, item_of
+from .libraries import MissingLibrary
 from .sources import Sources, ValueUnavailable
 
 Reference = Dict[str, Any]
@@ -39,6 +41,8 @@ class ValueReader:
     def whole(self, given: object) -> Any:
         if isinstance(given, dict) and self._is_reference(given):
             return next(self._items([given], float('inf')))
+        if isinstance(given, dict) and given.get(shared.VALUE_MARK_KEY) == self._mark:
+            return _decoded(base64.b64decode(given[shared.INLINE_KEY]))
         if isinstance(given, dict):
             return {key: self.whole(each) for key, each in given.items()}
         if isinstance(given, list) and any(isinstance(each, (dict, list)) for each in given):
@@ -50,7 +54,7 @@ class ValueReader:
         if isinstance(given, list):
             return self._items(given, shared.LIST_AHEAD_BYTES)
         value = self.whole(given)
-        return (_item_of(value, at) for at in range(len(value))) if is_list(value) else value
+        return (item_of(value, at) for at in range(len(value))) if is_list(value) else value
 
     def _items(self, given: list[Any], window_bytes: float) -> Iterator[Any]:
         """Reads the parts in windows. An object that several parts of a window name is fetched and decoded once."""
@@ -132,13 +136,16 @@ class ValueReader:
     def _stored_bytes(self, entry: Any) -> float:
         return entry['bytes'] * entry.get('count', 1) / entry.get('of', 1) if self._is_reference(entry) else 0
 
-    def _is_reference(self, value: object) -> bool:
-        return isinstance(value, dict) and value.get(shared.VALUE_MARK_KEY) == self._mark
+    def _is_reference(self, value: Any) -> bool:
+        is_dict = isinstance(value, dict)
+        return is_dict and value.get(shared.VALUE_MARK_KEY) == self._mark and shared.INLINE_KEY not in value
 
 
-def is_list(value: Any) -> bool:
-    """The items of an array are its rows."""
-    return isinstance(value, (list, tuple)) or (is_array(value) and value.ndim > 0)
+def _decoded(content: bytes) -> Any:
+    try:
+        return decode_stored(content)
+    except MissingLibrary as error:
+        raise ValueUnavailable(str(error)) from None
 
 
 def _fit(references: Iterable[Reference]) -> bool:
@@ -147,10 +154,7 @@ def _fit(references: Iterable[Reference]) -> bool:
 
 def _cut(content: bytes, references: list[Reference]) -> deque[deque[Any]]:
     """The items for each reference to this object. A task may modify an item, so repeated items are copied."""
-    try:
-        value = decode_stored(content)
-    except NeedsNumPy as error:
-        raise ValueUnavailable(str(error)) from None
+    value = _decoded(content)
     taken: set[int] = set()
 
     def items_of(reference: Reference) -> Iterator[Any]:
@@ -163,23 +167,25 @@ def _cut(content: bytes, references: list[Reference]) -> deque[deque[Any]]:
             url = reference[shared.VALUE_URL_KEY]
             raise ValueUnavailable(f'{url} does not contain a list of at least {end} items')
         for at in range(reference['from'], end):
-            item = _field_of(_item_of(value, at), reference)
+            item = _field_of(item_of(value, at), reference)
             yield copy.deepcopy(item) if at in taken else item
             taken.add(at)
 
     return deque(deque(items_of(each)) for each in references)
 
 
-def _item_of(items: Any, at: int) -> Any:
-    """A row is a copy, so that it does not keep the whole array in memory. A single number is a plain one."""
-    if not is_array(items):
-        return items[at]
-    return items[at].item() if items.ndim == 1 and items.dtype.kind in 'biuf' else items[at].copy()
-
-
 def _field_of(value: Any, reference: Reference) -> Any:
     for key in reference.get('field', ()):
-        if not isinstance(value, dict) or key not in value:
+        fields = value if isinstance(value, dict) else _registered_fields_of(value)
+        if not isinstance(fields, dict) or key not in fields:
             raise NoSuchField(f'the stored result has no field {key}')
-        value = value[key]
+        value = fields[key]
     return value
+
+
+def _registered_fields_of(value: object) -> object:
+    """What the encoder of a registered type returns. The operator reads the same fields in a result in Redis."""
+    try:
+        return JSONEncoder().default(value)['__value__']
+    except (TypeError, LookupError):
+        return None

@@ -19,9 +19,9 @@ from kombu.utils.json import dumps, loads
 from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.refused_writes import refused_writes
-from .binary import encode_binary
+from .binary import encode_result, is_list
+from .inline import ENCODED_RESULT
 from .preview import preview_of
-from .reader import is_list
 from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, run_of, with_retries
 from .volume import Volume
 
@@ -38,6 +38,7 @@ RESULT_HEADERS = (
     shared.VALUES_IN_HEADER,
     shared.JOIN_HEADER,
     shared.BINARY_HEADER,
+    shared.ARRAYS_HEADER,
 )
 
 
@@ -87,19 +88,23 @@ class LargeResults:
         return store_result(backend, task_id, result, state, traceback=traceback, request=request, **kwargs)
 
     def _refer_to(self, backend: RedisBackend, result: Any, request: Context) -> object:
-        is_binary = False
-        if request.get(shared.BINARY_HEADER):
-            content, is_binary = _encoded_in_binary(result)
+        wants_binary, encoded = request.get(shared.BINARY_HEADER), request.get(ENCODED_RESULT)
+        if encoded:
+            content, is_binary = encoded.content, encoded.is_binary
+        elif wants_binary:
+            content, is_binary = encode_result(result)
             if not is_binary:
                 result = loads(content)  # It may have had NumPy's numbers.
         else:
             try:
-                content = dumps(result).encode()
+                content, is_binary = dumps(result).encode(), False
             except Exception:
                 return result  # Celery says what is wrong with it.
-        wants_list = (request.get(shared.BINARY_HEADER) or request.get(shared.JOIN_HEADER) or {}).get('isList')
+        wants_list = (wants_binary or request.get(shared.JOIN_HEADER) or {}).get('isList')
         items = len(result) if wants_list and is_list(result) else None
-        if not is_binary and ((wants_list and items is None) or not self._is_large(backend, len(content), request)):
+        size = encoded.size if encoded else len(content)
+        may_stay = not (wants_binary and is_binary)
+        if may_stay and ((wants_list and items is None) or not self._is_large(backend, size, request)):
             return result
         try:
             folder = str(request.get(shared.VALUES_IN_HEADER) or run_of(request))
@@ -116,6 +121,8 @@ class LargeResults:
     def _is_large(self, backend: RedisBackend, size: int, request: Context) -> bool:
         """Whether a result is large by itself, or as part of its list (`core/celery/values/join-header.ts`)."""
         above, join = request.get(shared.VALUES_ABOVE_HEADER), request.get(shared.JOIN_HEADER)
+        if request.get(ENCODED_RESULT) and _may_store_arrays(request):
+            above = above or request.get(shared.ARRAYS_HEADER)['most']
         if (above and size > above) or (join and size > join['most']):
             return True
         if not join or size <= join['above']:
@@ -168,14 +175,13 @@ class LargeResults:
 
 def may_be_stored(request: Context) -> bool:
     headers = (shared.VALUES_ABOVE_HEADER, shared.JOIN_HEADER, shared.BINARY_HEADER)
-    return any(getattr(request, name, None) for name in headers)  # A request of celery-batches has no `get`.
+    # A request of celery-batches has no `get`.
+    return any(getattr(request, name, None) for name in headers) or _may_store_arrays(request)
 
 
-def _encoded_in_binary(result: object) -> tuple[bytes, bool]:
-    try:
-        return encode_binary(result)
-    except (TypeError, ValueError, RecursionError) as error:
-        raise EncodeError(error) from None  # As Celery does with a result that JSON cannot hold.
+def _may_store_arrays(request: Context) -> bool:
+    header = getattr(request, shared.ARRAYS_HEADER, None)
+    return bool(header and header['mayStore'])
 
 
 def record_time_limit(task: Task, **_: object) -> None:

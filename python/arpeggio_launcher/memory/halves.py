@@ -8,6 +8,7 @@ from celery import Task
 from celery.app.task import Context
 from celery.exceptions import SoftTimeLimitExceeded, TaskPredicate
 
+from ..large_values.binary import is_list, items_of
 from ..pod_status import log
 from ..replacing import Wrapper
 from ..shared_with_operator import MAY_SPLIT_HEADER
@@ -67,6 +68,6 @@ def _position_of_batch(request: Context, args: tuple[Any, ...]) -> int | None:
 def _joined(parts: list[tuple[int, Any]]) -> list[Any]:
     """The operator checks only the total, which could be right although results belong to other items."""
     for size, value in parts:
-        if not isinstance(value, (list, tuple)) or len(value) != size:
+        if not is_list(value) or len(value) != size:
             raise BatchMismatch(f'for {size} items of a split batch, the task did not return a list of {size} results')
-    return [result for _, value in parts for result in value]
+    return [item for _, value in parts for item in items_of(value)]

@@ -15,6 +15,7 @@ from celery.canvas import Signature
 from celery.exceptions import Ignore, Retry
 from kombu.utils.uuid import uuid
 
+from ..large_values.inline import ENCODED_RESULT
 from ..replacing import Wrapper
 from ..shared_with_operator import (
     ADDED_FIELD,
@@ -131,6 +132,8 @@ def report_beside_result(get_meta: Callable[..., Any], backend: RedisBackend, *a
     meta, request = get_meta(backend, *args, **kwargs), kwargs.get('request')
     if meta['status'] != states.SUCCESS or not isinstance(request, Context):
         return meta
+    if hasattr(request, ENCODED_RESULT) and not hasattr(backend, 'is_of_app'):
+        getattr(request, ENCODED_RESULT).write_into(meta)
     if request.get(GATHERS_HEADER):
         meta['result'], *meta[ADDED_FIELD] = meta['result']
     if request.get(CLEARED_FIELD):

@@ -23,7 +23,7 @@ def replace_and_mark(replace: Callable[..., Any], task: Task, sig: Signature) ->
     step_id = _step_of(task)
     if step_id and not request.is_eager:
         # With these, the task that takes over the id of the step stores its result as the step would.
-        names = RESULT_HEADERS if may_be_stored(request) else ()
+        names = RESULT_HEADERS if may_be_stored(request) else (shared.ARRAYS_HEADER,)
         values = {key: request.get(key) for key in names if request.get(key)}
         if step_id_of(request.id, request):
             values.update({shared.FOLLOWS_HEADER: {}, **headers_of(request)})

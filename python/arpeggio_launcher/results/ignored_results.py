@@ -1,7 +1,8 @@
 """Handles the results that a pool stores although Celery would not: ignored ones, and those of apps without a backend.
 
 The end of a step is always stored, because the operator waits for it. A value that cannot be encoded fails its task
-only if Celery would have encoded it too, or if another step needs it.
+only if Celery would have encoded it too, or if another step needs it. A Workflow's step then gets a second try, which
+encodes its arrays, tensors and frames.
 
 The rules repeat those of `arpeggio_celery/ignored_results.py`, because the pytest fixture imports this module where
 that package is missing or older.
@@ -16,8 +17,10 @@ from celery.app.task import Context
 from celery.backends.base import Backend
 from kombu.exceptions import EncodeError
 
+from ..large_values.inline import arrays_encoded, drop_frames
+from ..large_values.results import ValueNotStored
 from ..request_placeholders.successors import follows_of
-from ..shared_with_operator import REPLACES_HEADER
+from ..shared_with_operator import ARRAYS_HEADER, REPLACES_HEADER
 from ..step_ids import is_of_workflow, is_step_id, step_id_of
 
 IGNORED_HEADER = 'x-arpeggio-ignore-result'
@@ -61,8 +64,14 @@ def store_success(
     try:
         return mark(backend, task_id, result, request, store_result, *args, **kwargs)
     except EncodeError as error:
-        if not (is_unread(backend.app, request) if is_step else not (request.chord or names_backend(backend.app))):
+        is_needless = is_unread(backend.app, request) if is_step else not (request.chord or names_backend(backend.app))
+        has_second_try = is_step and request.get(ARRAYS_HEADER) and not isinstance(error, ValueNotStored)
+        if not (is_needless or has_second_try):
             raise
+        drop_frames(error)
+        if not is_needless:
+            with arrays_encoded(request, result):
+                return mark(backend, task_id, result, request, store_result, *args, **kwargs)
         if is_step or request.get(REPLACES_HEADER):
             return mark(backend, task_id, None, request, store_result, *args, **kwargs)
         # The task succeeds. A client that has a backend after all gets the error instead of a wrong value.

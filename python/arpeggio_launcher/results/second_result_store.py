@@ -21,6 +21,7 @@ from celery.utils.objects import Bunch
 from kombu.exceptions import EncodeError
 
 from ..connections.servers import Servers
+from ..large_values.inline import drop_frames
 from ..pod import Pod
 from ..pod_status import log
 from ..replacing import Wrapper
@@ -160,6 +161,7 @@ class SecondResultStore:
                 has_own_copy = True
         except Exception as error:  # The Workflow does not depend on this copy.
             log(f"the state of task {task_id} could not be written to the app's own result backend: {error!r}")
+            drop_frames(error)
         try:
             return second.store_result(task_id, result, state, *args, **kwargs) if second else result
         except EncodeError:
@@ -199,7 +201,8 @@ def _store_for_client(
 def _can_encode(store: Backend, value: object) -> bool:
     try:
         store.encode(value)
-    except EncodeError:
+    except EncodeError as error:
+        drop_frames(error)
         return False
     return True
 

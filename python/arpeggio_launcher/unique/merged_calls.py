@@ -25,7 +25,14 @@ from ..endings.ending import brief
 from ..replacing import Wrapper
 from ..request_placeholders.children import add_children
 from ..request_placeholders.own_ends import with_own_end_held
-from ..shared_with_operator import BINARY_HEADER, CANVAS_HEADER, FOLLOWS_HEADER, MERGED_HEADER, MERGED_INTO_FIELD
+from ..shared_with_operator import (
+    ARRAYS_HEADER,
+    BINARY_HEADER,
+    CANVAS_HEADER,
+    FOLLOWS_HEADER,
+    MERGED_HEADER,
+    MERGED_INTO_FIELD,
+)
 from ..user_app.app_locks import release_singleton_lock
 from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
 
@@ -68,7 +75,8 @@ def add_primary_id(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> A
 def _trace_merged(primary_calls: PrimaryCalls, steps: StepEndings, task: Task, request: Context) -> Any:
     began = time.monotonic()
     try:
-        outcome = outcome_in(request.get(MERGED_HEADER), task, bool(request.get(BINARY_HEADER)))
+        is_binary, encodes_arrays = bool(request.get(BINARY_HEADER)), bool(request.get(ARRAYS_HEADER))
+        outcome = outcome_in(request.get(MERGED_HEADER), task, is_binary, encodes_arrays=encodes_arrays)
         request.arpeggio_merged_into = outcome.into
     except DecodeError as error:
         outcome = Outcome('an unknown task', states.FAILURE, error)

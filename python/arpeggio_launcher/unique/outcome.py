@@ -83,12 +83,13 @@ def text_of_unshared(into: str, reason: object, task: Task) -> str:
     return text_of(Outcome(into, states.FAILURE, OutcomeNotShared(text)), task)
 
 
-def outcome_in(text: Any, task: Task, is_binary_step: bool = False) -> Outcome:
-    """Raises DecodeError."""
+def outcome_in(text: Any, task: Task, is_binary_step: bool = False, *, encodes_arrays: bool = False) -> Outcome:
+    """`encodes_arrays`: the call is a step that can store a value which JSON refuses. Raises DecodeError."""
     try:
         fields = loads(text)
         if fields['status'] not in STATUSES:
             raise ValueError(f'the status {fields["status"]!r} is unknown')
+        is_binary_step = is_binary_step or (encodes_arrays and 'unencodable' in fields)
         stored_state, result = fields.get('storedState'), _result_in(fields, task, is_binary_step)
         is_error = (stored_state or fields['status']) in states.EXCEPTION_STATES
         if is_error and isinstance(result, dict) and 'exc_type' in result:

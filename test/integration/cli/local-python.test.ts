@@ -164,20 +164,18 @@ describe.concurrent('the local runner `arpeggio run`, with a Celery app that has
     expect(err).not.toMatch(/site-packages|arpeggio_l|start_module/);
   });
 
-  test('prints the traceback of identical failures once, and says how to fix results that cannot be serialized', async ({
+  test('prints the traceback of identical failures once, says how to fix results that cannot be serialized, and passes large ones', async ({
     expect,
   }) => {
     const same = { map: { task: 'shop.divide', over: [1, 2, 3].map((x) => [x, 0]), unpack: true } };
-    const group = [same, task('divide', 'a', 1), task('opaque'), task('grow', 2_000_000)];
+    const group = [same, task('divide', 'a', 1), task('opaque')];
     const { err } = await run(workflowFile({ group })).ended;
     const told = err.slice(err.indexOf('try: Failed'));
     expect(told.match(/^spec\.group\[0\].*ZeroDivisionError/gm), told).toHaveLength(3);
     expect(told.match(/^\w+Error(?=: )/gm)).toEqual(['ZeroDivisionError', 'TypeError']);
-    expect(told).toMatch(/^spec\.group\[2\].*EncodeError.*\nThe task's result must be JSON-serializable/m);
-    const [, queue = ''] = /^spec\.group\[3\].*ResultTooLarge.*\n.*\n---\n(.*)/m.exec(told) ?? [];
-    const workflow = objectOf('Workflow', 'try', { chain: [task('grow', 2_000_000), task('measure')] });
-    const mended = await run(fileOf(`---\n${JSON.stringify(workflow)}\n---\n${queue}`)).ended;
-    expect(mended.out, mended.err).toBe('[2000000, true]\n');
+    expect(told).toMatch(/^spec\.group\[2\].*EncodeError.*register_type/m);
+    const large = await run(workflowFile({ chain: [task('grow', 2_000_000), task('measure')] })).ended;
+    expect(large.out, large.err).toBe('[2000000, true]\n');
   });
 
   test('on Ctrl-C stops the task and the tasks that it sent, runs the `finally` tasks, and leaves nothing behind', async ({

@@ -201,8 +201,10 @@ test('a TaskQueue reports that its object store refuses the account, until the a
   await untilCondition(cluster.api, { ...queue, reason: 'Ready' });
 });
 
-test('a TaskQueue without `largeValues` enforces the size limits for values stored in Redis', async () => {
-  const status = await space.run('refuses', { task: 'make_text', args: [2], queue: 'small' });
+test('on a TaskQueue without `largeValues`, a result that is too large for Redis is stored, unless a condition reads it', async () => {
+  const make = { task: 'make_text', args: [2], queue: 'small' };
+  expect((await stored(await space.run('by-default', make)))?.length).toBe(2 * MIB + 2);
+  const status = await space.run('refuses', { chain: [make, { task: 'measure', when: 'result != null' }] });
   expect(status.failures).toMatchObject([{ type: 'ResultTooLarge' }]);
 });
 

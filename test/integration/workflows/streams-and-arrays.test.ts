@@ -120,7 +120,7 @@ describe.each(['numpy', 'old', 'typescript', 'laptop'] as const)(
         );
       const model = place === 'old' ? 'bytes 77656967687473' : 'float32 [1,2]';
       expect(await gated('result.accuracy > 0.5')).toEqual([model]);
-      expect(JSON.stringify(await gated('size(result.losses) > 0'))).toContain('is only in the value store');
+      expect(JSON.stringify(await gated('size(result.losses) > 0'))).toContain('which only tasks can read');
     });
 
     test('a batch task fails if the array that it returns has too few rows', async () => {

@@ -164,6 +164,9 @@ export const withGreenPools: readonly string[] = [
   ...['numpy==2.4.6; python_version < "3.12"', 'numpy==2.6.0; python_version >= "3.12"'],
 ];
 
+/** The same with pandas and pyarrow. */
+export const withDataFrames: readonly string[] = [...withGreenPools, 'pandas==3.1.2', 'pyarrow==27.0.0'];
+
 /** The oldest release with redis-py 3, which it still allows. */
 export const withRedisPy3: readonly string[] = releases['5.2.7'].map((each) =>
   each.replace(/^redis=.*/, 'redis==3.5.3'),

@@ -23,9 +23,18 @@ function answer(text: string, given: Given): boolean | string {
   return held.ok ? held.value : held.error;
 }
 
+const registered = '{"__type__":"trial","__value__":{"score":1}}';
+
+test('a condition that asks a registered type for a field says why it has none', () => {
+  const result = '{"__type__":"path","__value__":"model.pt"}';
+  expect(answer('result.name == "a"', { result })).toContain('a registered type has only the fields that its encoder');
+});
+
 describe("a step's `when` condition in CEL", () => {
   test.each<{ when: string; given?: Given; holds: boolean }>([
     { when: 'result > 3', given: { result: '4' }, holds: true },
+    { when: 'result.score > 0 && has(result.score)', given: { result: registered }, holds: true },
+    { when: 'result.__value__.score == 1', given: { result: registered }, holds: true },
     { when: 'result + 1 == 5', given: { result: '4' }, holds: true },
     { when: 'result / 2 == 1', given: { result: '3' }, holds: true },
     { when: 'result.accuracy * 100 >= 90', given: { result: '{"accuracy":0.95}' }, holds: true },

@@ -24,12 +24,12 @@ describe('when a task has raised an exception, the status of its Workflow', () =
       message: inWords,
     },
     {
-      why: 'the field that lets a step return an array',
+      why: 'where a task can return an array',
       failure: raised('kombu.exceptions', 'EncodeError', 'Object of type ndarray is not JSON serializable'),
       type: 'EncodeError',
       message:
-        'Object of type ndarray is not JSON serializable; to return NumPy arrays and numbers, set binary: true on ' +
-        'the step; for a tensor, return its numpy()',
+        "Object of type ndarray is not JSON serializable; only a Workflow's step in a WorkerPool of 0.11.0 or later " +
+        "can return it; elsewhere, convert it, or call kombu's register_type",
     },
     {
       why: 'no arguments of a task that has used its retries',

@@ -171,7 +171,7 @@ describe('from what workers report about a task, the operator records', () => {
       const got = recorded(2, { why: '', seen }, { ...defaultPayloadLimits, resultBytes: 2_048 });
       expect(got?.slot.state).toBe(state);
       if (state === 'Succeeded') return;
-      const said = /spec\.chain\[1\].*2049 bytes.*2048; .*store it elsewhere.*administrator.*payloads\.maxResultBytes/;
+      const said = /spec\.chain\[1\].*2049 bytes.*2048; add a value store.*administrator.*payloads\.maxResultBytes/;
       expect(got?.keep).toMatch(said);
     },
   );

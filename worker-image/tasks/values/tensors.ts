@@ -2,38 +2,28 @@
 // turns stored tensors, including those from NumPy, back into JavaScript arrays.
 import { randomUUID } from 'node:crypto';
 import { types } from 'node:util';
-import { fieldsOf, type Fields } from '#core/base/json-fields.ts';
 import { elements } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { numberAsWritten, parsePythonJson } from '#core/base/python-json.ts';
 import {
   decodeBinaryValue,
   encodeBinaryValue,
   unusedTensorKey,
   isBinaryValue,
-  type BinaryValue,
   type Placeholder,
   type Tensor,
   type TensorType,
 } from '#core/celery/values/binary-value.ts';
+import {
+  arrayNames,
+  arrayOf,
+  binaryValueAsJson,
+  describeForeignArray,
+  isRawBytes,
+  tensorOf,
+} from '#core/celery/values/tensor-items.ts';
 import type { BinaryResult } from '#core/execution/outcome.ts';
-import { encodeValue } from './encode-value.ts';
 import { decodeValue } from './typed-value.ts';
 import { ValueUnavailable } from './value-unavailable.ts';
-
-const arrayNames = {
-  U8: 'Uint8Array',
-  I8: 'Int8Array',
-  U16: 'Uint16Array',
-  I16: 'Int16Array',
-  F16: 'Float16Array',
-  U32: 'Uint32Array',
-  I32: 'Int32Array',
-  F32: 'Float32Array',
-  F64: 'Float64Array',
-  U64: 'BigUint64Array',
-  I64: 'BigInt64Array',
-} as const satisfies Record<Exclude<TensorType, 'BOOL'>, string>;
 
 const typesByName = new Map<string, TensorType>(
   Object.entries(arrayNames).map(([type, name]) => [name, type as TensorType]),
@@ -92,59 +82,25 @@ export function decodeStoredValue(content: Uint8Array): unknown {
   });
 }
 
-/** Undefined unless the object is a placeholder. */
-function tensorOf(object: Fields, { key, tensors }: BinaryValue): Tensor | undefined {
-  return Object.hasOwn(object, key) ? tensors[Number(object[key])] : undefined;
-}
-
 /** Converts an object of the value store to JSON, as if its task had no `binary`: an array becomes a list. */
 export function storedValueAsJson(content: Uint8Array): JsonText {
   if (!isBinaryValue(content))
     return Buffer.from(content.buffer, content.byteOffset, content.length).toString('utf8') as JsonText;
-  const binary = decodeBinaryValue(content);
-  const value = parsePythonJson(binary.valueText, (key, item, context) => {
-    const tensor = tensorOf(fieldsOf(item), binary);
-    return tensor === undefined ? numberAsWritten(key, item, context) : jsonValueOf(tensor, fieldsOf(item));
-  });
-  return encodeValue(value);
-}
-
-function jsonValueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {
-  if (as === 'numpy') return `a NumPy array of the type ${JSON.stringify(descr)}`;
-  if (as !== undefined) return tensor.data;
-  if (tensor.dtype !== 'U8') return arrayOf(tensor);
-  // Rows of U8 would be mistaken for bytes.
-  return arrayOf({ ...tensor, dtype: 'U16', data: new Uint8Array(Uint16Array.from(tensor.data).buffer) });
+  return binaryValueAsJson(content, true);
 }
 
 /** Each array gets a buffer of its own, so that its `buffer` holds nothing else and is aligned. */
-function valueOf(tensor: Tensor, { as, descr }: Placeholder): unknown {
-  if (as === undefined) return arrayOf(tensor);
-  if (as === 'numpy') {
-    const what = `an argument has a NumPy array of the type ${JSON.stringify(descr)}, which JavaScript does not support`;
-    throw new ValueUnavailable(`${what}; convert it with astype() or tolist() in the task that returns it`);
-  }
+function valueOf(tensor: Tensor, placeholder: Placeholder): unknown {
+  const foreign = describeForeignArray(placeholder);
+  if (foreign !== undefined)
+    throw new ValueUnavailable(
+      `an argument has ${foreign}, which JavaScript does not support; convert it in the task that returns it`,
+    );
+  if (!isRawBytes(placeholder)) return arrayOf(tensor);
+  const { as } = placeholder;
   const { buffer } = new Uint8Array(tensor.data);
   if (as === 'Buffer') return Buffer.from(buffer);
   if (as === 'ArrayBuffer') return buffer;
   if (as === 'DataView') return new DataView(buffer);
   return as === 'Uint8ClampedArray' ? new Uint8ClampedArray(buffer) : new Uint8Array(buffer);
-}
-
-/** The last dimension is a typed array, and the others are lists. */
-function arrayOf({ dtype, shape, data }: Tensor): unknown {
-  const [rows, ...inner] = shape;
-  if (rows !== undefined && inner.length > 0) {
-    const width = data.length / rows;
-    return Array.from({ length: rows }, (_, row) =>
-      arrayOf({ dtype, shape: inner, data: data.subarray(row * width, (row + 1) * width) }),
-    );
-  }
-  const items = dtype === 'BOOL' ? Array.from(data, Boolean) : typedArrayOf(dtype, data);
-  return rows === undefined ? items[0] : items;
-}
-
-function typedArrayOf(dtype: keyof typeof arrayNames, data: Uint8Array): ArrayLike<unknown> {
-  const Typed = Reflect.get(globalThis, arrayNames[dtype]) as new (from: ArrayBuffer) => Float32Array;
-  return new Typed(new Uint8Array(data).buffer);
 }

@@ -44,7 +44,8 @@ export function decodeValue(text: JsonText, revive?: Revive): unknown {
 function withTypes(value: unknown, revive: Revive | undefined): unknown {
   if (Array.isArray(value)) return value.map((item) => withTypes(item, revive));
   if (typeof value !== 'object' || value === null) return value;
-  if (isTyped(value)) return decodeTyped(value);
+  // The fields of a registered type may have placeholders.
+  if (isTyped(value)) return decodeTyped(revive ? { ...value, __value__: withTypes(value.__value__, revive) } : value);
   const revived = revive?.(value as Readonly<Record<string, unknown>>);
   return revived ?? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withTypes(item, revive)]));
 }

@@ -1,6 +1,7 @@
 // Resolves the references in a task's arguments: fetches large values and the parts of long lists through the worker,
 // and substitutes them. A streamed list is fetched piece by piece, so it need not fit into memory.
 import type { JsonText } from '#core/base/json-text.ts';
+import { inlineKey } from '#core/celery/values/inline-value.ts';
 import { markKey, markReferences, rangeKey, urlKey } from '#core/celery/values/large-value.ts';
 import { rangeHashFieldsOf, type ResultRange } from '#core/celery/values/list-parts.ts';
 import { listReadLimits } from '#core/celery/values/streamed-arguments.ts';
@@ -47,6 +48,7 @@ export class ValueReader {
   async resolve(input: unknown): Promise<unknown> {
     if (!this.#hasReference(input)) return input;
     if (this.#isReference(input)) return (await this.list([input]))[0];
+    if (this.#isMarked(input)) return decodeStoredValue(Buffer.from(input[inlineKey] as string, 'base64'));
     if (Array.isArray(input)) return this.list(input);
     const entries: [string, unknown][] = [];
     for (const [key, each] of Object.entries(input as object)) entries.push([key, await this.resolve(each)]);
@@ -158,12 +160,16 @@ export class ValueReader {
   }
 
   #isReference(value: unknown): value is Reference {
+    return this.#isMarked(value) && !(inlineKey in value);
+  }
+
+  #isMarked(value: unknown): value is Readonly<Record<string, unknown>> {
     return isPlainObject(value) && value[markKey] === this.#mark;
   }
 
   #hasReference(value: unknown): boolean {
     if (Array.isArray(value)) return value.some((each) => this.#hasReference(each));
-    return isPlainObject(value) && (this.#isReference(value) || this.#hasReference(Object.values(value)));
+    return isPlainObject(value) && (value[markKey] === this.#mark || this.#hasReference(Object.values(value)));
   }
 }
 

@@ -424,7 +424,7 @@ spec:
                       description: The size threshold, such as 256Ki or 1Mi. Results up to this size are still stored in Redis.
                   required:
                     - above
-                  description: Stores large results of this queue's tasks outside Redis, in the object store or on the volume that the key `values` of the connection Secret names. Only a reference is passed on, but the receiving task sees the value. This field has no effect if the Secret names neither.
+                  description: Stores large results of this queue's tasks outside Redis, in the object store or on the volume that the key `values` of the connection Secret names. Only a reference is passed on, but the receiving task sees the value. This field has no effect if the Secret names neither. Without it, a Workflow's results go there only if they exceed the size limit for Redis.
                   nullable: true
                 deadLetters:
                   type: object

@@ -9,6 +9,8 @@ import functools
 import time
 from types import SimpleNamespace
 
+from .dense import Dense, arange, bfloat16, float32, frombuffer, strided  # noqa: F401
+
 TOTAL_BYTES = 40 * 2**30
 CUDA_ERROR_ASSERT = 710
 uint8 = 'uint8'
@@ -36,7 +38,7 @@ def _check():
         raise AcceleratorError('CUDA error: device-side assert triggered')
 
 
-class Tensor:
+class Tensor(Dense):
     _bytes = 0
 
     def __init__(self, size=0, value=0):
@@ -88,7 +90,7 @@ def _synchronize():
         ctypes.CDLL(None).system(f'sleep {seconds}'.encode())
 
 
-nn = SimpleNamespace(functional=SimpleNamespace(embedding=_embedding))
+nn = SimpleNamespace(Parameter=type('Parameter', (Tensor,), {}), functional=SimpleNamespace(embedding=_embedding))
 cuda = SimpleNamespace(
     OutOfMemoryError=OutOfMemoryError,
     _sleep=_sleep,

@@ -109,6 +109,12 @@ def test_the_pytest_fixture_records_the_workflow_path_queue_arguments_and_result
     ]
 
 
+def test_the_pytest_fixture_passes_binary_data_that_json_refuses_to_the_next_step(arpeggio):
+    spec = {'chain': [{'task': 'where'}, {'task': 'echo'}]}
+    run = arpeggio.run(spec, app, tasks={where: lambda: {'data': bytearray(b'a')}, echo: repr})
+    assert run.result == "{'data': bytearray(b'a')}"
+
+
 def test_the_pytest_fixture_records_one_call_for_each_item_of_a_chunked_map(arpeggio):
     run = arpeggio.run({'map': {'task': 'echo', 'range': 3, 'chunk': 2}}, app, tasks={echo: lambda x: -x})
     assert (run.result, [call.item for call in run.calls]) == ([0, -1, -2], [0, 0, 1])

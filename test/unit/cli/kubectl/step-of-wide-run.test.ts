@@ -101,6 +101,13 @@ test('`kubectl arpeggio result` and `pull` read 100 results with one request', a
   expect(await counted(pullRun, ['wide'])).toMatchObject({ requests: 13, printed: { results } });
 });
 
+test('`kubectl arpeggio pull` leaves out a result with arrays, so that its next step gets no lists in their place', async () => {
+  const withArrays = ({ path, query }: KubeRequest): object =>
+    JSON.parse(answer(path, query).replaceAll('"result":"0"', '"result":"[0]","hasArrays":true')) as object;
+  const { out } = await performed(pullRun, { words: ['wide'], options: { filename: '-' }, answer: withArrays });
+  expect(JSON.parse(out)).toMatchObject({ results: tasks.slice(1).map((_, at) => ({ result: at + 1 })) });
+});
+
 test('`kubectl arpeggio result` reads each result by itself if the role may not list results', async () => {
   const printed = Array.from({ length: 1_200 }, (_, member) => member);
   expect(await counted(showResult, ['wide', 'square'], false)).toEqual({ requests: 1 + 1_200, printed });

@@ -1,0 +1,82 @@
+"""Encodes the result of a Workflow step that JSON has refused, with its arrays, tensors and frames inline.
+
+The format is that of `core/celery/values/inline-value.ts`. `results.py` moves a large result to the value store.
+"""
+
+from __future__ import annotations
+
+import base64
+import contextlib
+import json
+from typing import Any, Iterator, NamedTuple
+
+from celery.app.task import Context
+from kombu.exceptions import EncodeError
+from kombu.utils.json import dumps
+
+from .. import shared_with_operator as shared
+from .binary import encode_result, is_list, items_of
+
+# The attribute of a request that has its `EncodedResult` while that is being stored.
+ENCODED_RESULT = 'arpeggio_encoded_result'
+
+
+class EncodedResult(NamedTuple):
+    result: object
+    # The object for the value store.
+    content: bytes
+    is_binary: bool
+    # The value for Redis, and its size as JSON.
+    inline: object
+    size: int
+
+    def write_into(self, meta: dict[str, Any]) -> None:
+        if meta['result'] is self.result:  # Otherwise it is a reference already.
+            meta['result'] = self.inline
+            if self.is_binary:
+                meta['arpeggio_value'] = 'reference'
+
+
+@contextlib.contextmanager
+def arrays_encoded(request: Context, result: object) -> Iterator[None]:
+    """The result itself stays as it is, for an app's own result backend. Raises EncodeError."""
+    setattr(request, ENCODED_RESULT, _encoded(result, request.get(shared.ARRAYS_HEADER)))
+    try:
+        yield
+    finally:
+        delattr(request, ENCODED_RESULT)
+
+
+def drop_frames(refusal: BaseException) -> None:
+    """The frames of kombu's EncodeError form a cycle, which would keep a result on its GPU until a collection."""
+    for error in filter(None, (refusal, refusal.__context__)):
+        error.__traceback__ = None
+
+
+def _encoded(result: Any, header: dict[str, Any]) -> EncodedResult:
+    content, is_binary = encode_result(result, is_refused=True)
+    if not is_binary:
+        return EncodedResult(result, content, is_binary, json.loads(content), len(content))
+    if len(content) > header['most']:  # Without a value store, the operator needs only the size to fail the step.
+        return EncodedResult(result, content, is_binary, _stub_of(content), len(content))
+    value = items_of(result) if header['isList'] and is_list(result) else result
+    inlined: list[object] = []
+
+    def inline(part: Any) -> object:
+        """A registered type with an array is inlined as a whole, so that its decoder gets the array."""
+        if hasattr(part, '__json__'):
+            return part.__json__()
+        data, has_arrays = encode_result(part, is_refused=True)
+        if not has_arrays:
+            return json.loads(data)
+        inlined.append(part)
+        return {shared.INLINE_KEY: base64.b64encode(data).decode(), **_stub_of(data)}
+
+    text = dumps(value, default=inline)
+    if text.count(f'{{"{shared.INLINE_KEY}":') != len(inlined):
+        raise EncodeError(f'a result with arrays cannot have the key {shared.INLINE_KEY}; rename it')
+    return EncodedResult(result, content, is_binary, json.loads(text), len(text))
+
+
+def _stub_of(content: bytes) -> dict[str, object]:
+    return {shared.VALUE_URL_KEY: shared.INLINE_URL, 'bytes': len(content)}
