@@ -73,7 +73,12 @@ class Workflows:
         are sent whenever the step is due.
         """
         __tracebackhide__ = True
+        from arpeggio_local.result_backend import explain_unreadable_results
+
         loaded = app_with_tasks(app)
+        unreadable = explain_unreadable_results(loaded)
+        if unreadable:
+            raise WorkflowError(unreadable)
         stubs = {name_of(task): stub for task, stub in (tasks or {}).items()}
         _validate_options(stubs, start_at, concurrency=concurrency, most_sent=most_sent)
         options = {

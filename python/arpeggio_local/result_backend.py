@@ -8,20 +8,30 @@ from __future__ import annotations
 import json
 from typing import Any, Iterable
 
-from celery import states
+from celery import Celery, states
 from celery.app.task import Context
 from celery.backends.base import KeyValueStoreBackend
 from celery.canvas import maybe_signature
 from celery.exceptions import ChordError
 from celery.result import GroupResult
+from celery.utils.serialization import ensure_serializable
 from kombu import serialization
 
+from arpeggio_launcher.settings.address_settings import own_store_of
 from arpeggio_launcher.step_ids import is_step_id
 
 from . import link
 
 # The prefix of a result in the app's own serializer. No JSON text starts with it.
 OWN_FORMAT = '!'
+
+
+def explain_unreadable_results(app: Celery) -> str | None:
+    """A pool writes JSON for Workflows only beside a store of the app's own, which a process's memory cannot be."""
+    serializer, backend = app.conf.result_serializer, app.backend_cls or app.conf.result_backend
+    if serializer == 'json' or own_store_of(backend) not in (None, 'cache+memory'):
+        return None
+    return f"the app writes its results as {serializer}, which Workflows cannot read: set result_serializer = 'json'"
 
 
 class LocalBackend(KeyValueStoreBackend):
@@ -39,7 +49,13 @@ class LocalBackend(KeyValueStoreBackend):
 
     def encode(self, data: Any) -> Any:
         own = self.app.conf.result_serializer
-        if own == 'json' or (isinstance(data, dict) and is_step_id(data.get('task_id'))):
+        if own == 'json':
+            return super().encode(data)
+        if isinstance(data, dict) and is_step_id(data.get('task_id')):
+            error = data['result']
+            if data['status'] in states.EXCEPTION_STATES and isinstance(error, dict) and 'exc_message' in error:
+                # Celery has only checked that the app's serializer takes the exception's arguments.
+                error['exc_message'] = ensure_serializable(error['exc_message'], super().encode)
             return super().encode(data)
         content_type, encoding, content = serialization.dumps(data, serializer=own)
         return f'{OWN_FORMAT}{content_type}\n{encoding}\n{_text_of(content)}'

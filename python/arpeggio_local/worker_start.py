@@ -19,6 +19,7 @@ from arpeggio_launcher.replacing import replace_all, wrap
 from .debugging import stop_at_exceptions
 from .job_request import HOSTNAME
 from .output import capture_logs
+from .result_backend import explain_unreadable_results
 from .runner import Runner
 from .task_process import Terminating
 from .user_app import load_app, refuse
@@ -37,6 +38,9 @@ class UnstartedWorker(WorkController):
 def start_worker(settings: dict[str, Any]) -> tuple[WorkController, Runner]:
     _await_receivers()
     app = load_app()
+    unreadable = explain_unreadable_results(app)
+    if unreadable:
+        refuse(unreadable)
     try:
         worker = UnstartedWorker(
             app=app,

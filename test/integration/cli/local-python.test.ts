@@ -225,18 +225,32 @@ describe.concurrent('the local runner `arpeggio run`', () => {
     expect(await inFolder(file, '--tasks', 'src/lab', '--quiet')).toEqual({ code: 0, out: '1\n', err: '' });
   });
 
-  test('reads task results although the app is set to pickle them, and lets tasks exchange pickled values with each other', async ({
-    expect,
-  }) => {
+  const pickling = (name: string, backend: string): string => {
     const source = [
-      'import sys, celery',
+      `import os, pathlib, sys, celery\nos.environ['CELERY_RESULT_BACKEND'] = '${backend}'`,
       "app = celery.Celery(task_serializer='pickle', result_serializer='pickle', accept_content=['json', 'pickle'])",
       '@app.task\ndef same(value): return value',
       '@app.task\ndef ask(): return [sys.argv[-1], repr(same.delay({1}).get(disable_sync_subtasks=False))]',
+      "@app.task\ndef path(_): return pathlib.Path('/')",
     ];
-    const words = [workflowFile({ task: 'pickles.ask' }), '-t', fileOf(source.join('\n'), 'pickles.py'), '-c', '2'];
-    const { out, err } = await inFolder(...words);
+    return fileOf(source.join('\n'), `${name}.py`);
+  };
+
+  test('refuses an app that pickles its results into Redis, because a cluster cannot read them', async ({ expect }) => {
+    const { code, err } = await inFolder(workflowFile({ task: 'pickles.ask' }), '-t', pickling('pickles', 'redis://'));
+    expect([code, err]).toEqual([2, expect.stringMatching(/as pickle.* set result_serializer = 'json'/)]);
+  });
+
+  test('passes JSON between the steps of an app that pickles into a store of its own, as a pool does, and pickles between its plain tasks', async ({
+    expect,
+  }) => {
+    const words = ['-t', pickling('stores', 'django-db'), '-c', '2'];
+    const { out, err } = await inFolder(workflowFile({ task: 'stores.ask' }), ...words);
     expect(out, err).toBe('["worker", "{1}"]\n');
+    const chain = [{ task: 'stores.path', args: [0] }, { task: 'stores.same' }];
+    const failed = await inFolder(workflowFile({ chain }), ...words);
+    expect(failed.err).toContain('EncodeError');
+    expect(failed.err).not.toContain('WorkerLost');
   });
 
   test("says why an app cannot be imported, showing only the stack frames of the user's code", async ({ expect }) => {
