@@ -78,6 +78,8 @@ def make(kind, padding=0):
         'path': lambda: [numpy.ones(1), pathlib.Path('model.pt')],
         'sparse': lambda: matrix(torch.float32).to_sparse(),
         'mixed columns': lambda: pandas.DataFrame({0: [1], 'a': [2]}),
+        'boolean columns': lambda: pandas.crosstab([1, 2], [True, False]),
+        'unequal dicts': lambda: pandas.DataFrame({'cells': [{'a': 1}, {'b': 2}]}),
         'lookalike': lambda: [numpy.ones(1), {'arpeggio.dev/inline': ''}],
     }[kind]()
     padded = numpy.zeros(padding, 'u1')
@@ -95,6 +97,13 @@ def frame_without_pyarrow():
 @app.task(name='embed')
 def embed(items):
     return matrix(torch.float32, len(items), 2)
+
+
+@app.task(name='embed_two_at_most')
+def embed_two_at_most(items):
+    if len(items) > 2:
+        raise torch.cuda.OutOfMemoryError('CUDA out of memory.')
+    return embed(items)
 
 
 @app.task(name='same')

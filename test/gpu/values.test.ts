@@ -158,6 +158,11 @@ test('a step passes arrays in a pool whose app has a result backend of its own',
   expect(pods[1]?.output()).toContain('results:     memory://');
 });
 
+test('the tensors of a batch that was split for lack of memory give one row for each item', async () => {
+  const map = { task: 'embed_two_at_most', range: 3, batch: 3 };
+  expect(await endOf('inline', { map }, { task: 'describe' })).toEqual(rows);
+});
+
 test('the calls of a chunk get and return tensors', async () => {
   const chunked = (task: string) => ({ map: { task, chunk: 2 } });
   expect(await endOf('inline', embed, chunked('same'), chunked('describe'))).toEqual(rows);
@@ -181,6 +186,8 @@ test('a map takes its items from a list of tensors, but not from the rows of a t
 test.each([
   { what: 'a path', step: make('path'), says: /EncodeError.*PosixPath is not JSON.*register_type/ },
   { what: 'column names of mixed types', step: make('mixed columns'), says: /EncodeError.*rename\(columns=str\)/ },
+  { what: 'booleans as column names', step: make('boolean columns'), says: /EncodeError.*rename\(columns=str\)/ },
+  { what: 'a column of unequal dicts', step: make('unequal dicts'), says: /EncodeError.*the column cells/ },
   { what: 'the key of an inline value', step: make('lookalike'), says: /EncodeError.*cannot have the key/ },
   { what: 'too much for Redis', step: make('tensor', 'stored'), says: /ResultTooLarge.*add a value store/ },
   { what: 'a frame, without pyarrow', step: { task: 'frame_without_pyarrow' }, says: /EncodeError.*add pyarrow/ },

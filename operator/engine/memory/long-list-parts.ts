@@ -3,6 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import { joinsOf } from '#core/canvas/joins.ts';
 import type { Plan } from '#core/canvas/plan.ts';
+import { hasInlineValue } from '#core/celery/values/inline-value.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
 import type { SlotRecord } from '#core/workflow/state/advance.ts';
 import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
@@ -20,5 +21,6 @@ export function partsOfLongLists(plan: Plan, state: RunState, records: readonly 
   if (state.hasValueStore !== true) return [];
   const threshold = Math.max(minLength, (state.listCharacters ?? limits.listBytes) / slotCount(plan, state.maps));
   const isJoined = (at: number): boolean => joinsOf(plan).get(stepMemberOfSlot(state.maps, at).step)?.isWhole === true;
-  return records.filter(({ at, keep = '' }) => (keep.length > threshold || hasReference(keep)) && isJoined(at));
+  const isLong = (keep: string): boolean => keep.length > threshold || (hasReference(keep) && !hasInlineValue(keep));
+  return records.filter(({ at, keep = '' }) => isLong(keep) && isJoined(at));
 }

@@ -6,6 +6,7 @@ import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
 import { stepAt, type Plan } from '#core/canvas/plan.ts';
+import { hasInlineValue } from '#core/celery/values/inline-value.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
 import { withoutSignals } from '#core/workflow/signals/signal.ts';
 import {
@@ -229,7 +230,7 @@ export class RunStateCache {
    */
   #evictListParts(parts: AdvanceRequest['records']): void {
     if (parts.length === 0) return;
-    const values = parts.filter(({ keep = '' }) => !hasReference(keep));
+    const values = parts.filter(({ keep = '' }) => !hasReference(keep) || hasInlineValue(keep));
     this.#context.memory?.passedThrough(parts.length, this.texts.evictSlots(values.map(({ at }) => at)));
   }
 

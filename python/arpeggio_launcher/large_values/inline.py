@@ -29,11 +29,13 @@ class EncodedResult(NamedTuple):
     # The value for Redis, and its size as JSON.
     inline: object
     size: int
+    # Whether `inline` needs no decoding, as if the task had returned lists.
+    is_plain: bool = False
 
     def write_into(self, meta: dict[str, Any]) -> None:
         if meta['result'] is self.result:  # Otherwise it is a reference already.
             meta['result'] = self.inline
-            if self.is_binary:
+            if not self.is_plain:
                 meta['arpeggio_value'] = 'reference'
 
 
@@ -56,7 +58,7 @@ def drop_frames(refusal: BaseException) -> None:
 def _encoded(result: Any, header: dict[str, Any]) -> EncodedResult:
     content, is_binary = encode_result(result, is_refused=True)
     if not is_binary:
-        return EncodedResult(result, content, is_binary, json.loads(content), len(content))
+        return EncodedResult(result, content, is_binary, json.loads(content), len(content), is_plain=True)
     if len(content) > header['most']:  # Without a value store, the operator needs only the size to fail the step.
         return EncodedResult(result, content, is_binary, _stub_of(content), len(content))
     value = items_of(result) if header['isList'] and is_list(result) else result
@@ -75,7 +77,7 @@ def _encoded(result: Any, header: dict[str, Any]) -> EncodedResult:
     text = dumps(value, default=inline)
     if text.count(f'{{"{shared.INLINE_KEY}":') != len(inlined):
         raise EncodeError(f'a result with arrays cannot have the key {shared.INLINE_KEY}; rename it')
-    return EncodedResult(result, content, is_binary, json.loads(text), len(text))
+    return EncodedResult(result, content, is_binary, json.loads(text), len(text), is_plain=not inlined)
 
 
 def _stub_of(content: bytes) -> dict[str, object]:

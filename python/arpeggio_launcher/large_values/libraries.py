@@ -53,12 +53,25 @@ def bytes_of_frame(value: Any) -> bytes:
     if type(value) not in (pandas.DataFrame, pandas.Series):
         raise TypeError(f'a {type(value).__name__} would lose its extra attributes; return pandas.DataFrame() of it')
     frame = value.to_frame('values') if isinstance(value, pandas.Series) else value
-    if frame.columns.inferred_type in ('mixed-integer', 'mixed') and frame.columns.nlevels == 1:
-        raise TypeError('Arrow would turn column names of mixed types into text; return its rename(columns=str)')
     table, sink = pyarrow.Table.from_pandas(frame), pyarrow.BufferOutputStream()
+    _check_round_trip(frame, table)
     with pyarrow.ipc.new_stream(sink, table.schema) as writer:
         writer.write_table(table)
     return bytes(sink.getvalue())
+
+
+def _check_round_trip(frame: Any, table: Any) -> None:
+    """pyarrow writes some frames that it then reads differently, or not at all."""
+    try:
+        columns = table.slice(0, 1).to_pandas().columns
+    except Exception as error:
+        raise TypeError(f'pyarrow cannot read this frame back ({error}); convert categories with astype(str)') from None
+    if not columns.equals(frame.columns):
+        raise TypeError('pyarrow would change the column names of this frame; return its rename(columns=str)')
+    for at, field in zip(range(len(columns)), table.schema):
+        is_struct = sys.modules['pyarrow'].types.is_struct(field.type)
+        if is_struct and any(len(cell) != len(field.type) for cell in frame.iloc[:, at] if isinstance(cell, dict)):
+            raise TypeError(f'pyarrow would give the same keys to all dicts in the column {field.name}; use json.dumps')
 
 
 def frame_in(data: bytes | bytearray | memoryview, fields: dict[str, Any]) -> Any:
