@@ -8,7 +8,7 @@ import { untilKey, untilStatusHas } from './format-3-stages.ts';
 import { createPool, serveImage } from './format-9-stages.ts';
 
 const patience = 120_000;
-const maxKept = 8;
+export const maxKept = 8;
 
 /**
  * Each pool has a TaskQueue and a gate of its name. With a verdict, its dead letters have reached `maxKept`. Without one,

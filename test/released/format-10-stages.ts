@@ -101,7 +101,7 @@ export async function schedule(lab: ConnectionLab): Promise<void> {
   await untilStatusHas(lab, 'CronWorkflow', 'catching-up', /"runs":2/);
   const catchUp = { task: 'echo', args: [{ $schedule: 'lastSuccessTime' }] };
   await lab.change('CronWorkflow', 'catching-up', { suspend: true, workflow: catchUp });
-  await untilStatusHas(lab, 'CronWorkflow', 'catching-up', /^(?!.*"active").*"Suspended"/);
+  await untilStatusHas(lab, 'CronWorkflow', 'catching-up', /^(?!.*"active":\[\{).*"Suspended"/);
 }
 
 /** A pool runs the own command of the Deployment `native`. Its worker has reported that command, and its result store. */

@@ -20,6 +20,7 @@ export const releases: readonly Release[] = [
   { commit: '6ff87cfa', version: '0.7.0', format: 7, unrecordedFormat: 4 },
   { commit: 'ddd68182', version: '0.8.0', format: 8, unrecordedFormat: 4 },
   { commit: 'd634d11d', version: '0.9.0', format: 9, unrecordedFormat: 4 },
+  { commit: '884d3a1e', version: '0.10.0', format: 10, unrecordedFormat: 4 },
 ];
 
 /** The only release whose chart and programs are kept. */

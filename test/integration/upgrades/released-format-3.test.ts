@@ -61,7 +61,7 @@ function lasting(kind: string, objects: readonly Shown[] = []): object {
   return withoutFields(stopped, passing[kind]);
 }
 
-describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({ commit }) => {
+describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({ commit, format }) => {
   const rabbit = rabbitFixture();
   let lab: ConnectionLab;
   let loaded: LoadedConnections;
@@ -166,11 +166,11 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     expect(status).toMatchObject({ state: 'Succeeded', result: [7, 'small', 'changed'] });
   });
 
-  test("new runs compute again what the older release cached, and leave its entry's large result on the volume", async () => {
+  test('new runs reuse a large cached result from format 10 on, and otherwise compute it again beside the old one', async () => {
     const chain = [{ task: 'large', args: [1_100], cache: { ttl: '12h', version: '3' } }, { task: 'measure' }];
     const status = await lab.space.run('large-again', { chain, defaultQueue: 'volume' });
-    expect([status.result, status.cached]).toEqual([[1_100], undefined]);
-    expect(Object.keys(readVolume(lab.volume))).toHaveLength(2);
+    expect([status.result, status.cached]).toEqual([[1_100], format >= 10 ? 1 : undefined]);
+    expect(Object.keys(readVolume(lab.volume))).toHaveLength(format >= 10 ? 1 : 2);
   });
 
   describe('a CanvasRun (a run stored only in Redis, without a Workflow object)', () => {

@@ -107,9 +107,9 @@ describe(`during an upgrade or rollback, the operator of Arpeggio ${lastRelease.
     return sealed;
   }
 
-  test('gets no sealed Workflow, which it could not run, while it shares the Lease', async () => {
+  test('goes on sealing Workflows while it shares the Lease, as the current operator does', async () => {
     for (const space of spaces) await space.create('TaskQueue', 'objects', { canvases: {} });
-    expect(await sealedInEach()).toEqual([false, false]);
+    expect(await sealedInEach()).toEqual([true, true]);
   });
 
   test('leaves its remaining namespaces to the current operator when it stops, and no task runs twice', async () => {
@@ -122,10 +122,6 @@ describe(`during an upgrade or rollback, the operator of Arpeggio ${lastRelease.
     for (const space of spaces)
       await expect.poll(() => space.workflowStatus('chain'), patiently).toMatchObject({ state: 'Succeeded' });
     expect(gates.map((gate) => lab.calls(gate).length)).toEqual(gates.map(() => 1));
-  });
-
-  test('no longer keeps the current operator from sealing once it has stopped', async () => {
-    expect(await sealedInEach()).toEqual([true, true]);
   });
 
   test('leaves a run that is stored only in Redis (a CanvasRun) for the current operator to continue', async () => {

@@ -9,6 +9,7 @@ podUser: fixed
 allowedPodAnnotations: ['prometheus.io/*']
 allowedPodLabels: [team, 'kueue.x-k8s.io/*']
 rootAndHostPathNamespaces: [other]
+forbidRoot: true
 replicas: 3
 divideWork: false
 busyNamespaces: [default]
@@ -37,7 +38,7 @@ dashboard:
   enabled: true
   replicas: 2
   resources: { requests: { cpu: 20m, memory: 200Mi }, limits: { memory: 1Gi } }
-  ingress: { host: arpeggio.example.com, className: nginx, tlsSecretName: tls, annotations: { example.com/tier: internal } }
+  ingress: { host: arpeggio.example.com, className: nginx, tlsSecretName: tls, externalTls: true, annotations: { example.com/tier: internal } }
   allowedFrom: [{ namespaceSelector: { matchLabels: { role: ingress } } }]
 metrics:
   enabled: true

@@ -537,3 +537,36 @@ apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
 metadata: { name: migrate }
 spec: { task: migrate, waitForRelease: Required }
+---
+apiVersion: arpeggio.dev/v1alpha1
+kind: WorkerPool
+metadata: { name: own-command }
+spec:
+  queues: [shop]
+  runtime: Celery
+  celery: { resultBackend: Redis }
+  workloadRef: { kind: StatefulSet, name: shop-worker }
+  resourceClaims: [{ name: gpu, resourceClaimTemplateName: gpu }]
+  accelerator: { claim: gpu }
+  podAnnotations: { checksum/settings: '1' }
+  autoscaling:
+    maxReplicas: 4
+    windows: [{ start: '0 8 * * 1-5', end: '0 18 * * 1-5', timeZone: Europe/Berlin, minReplicas: 2 }]
+---
+apiVersion: arpeggio.dev/v1alpha1
+kind: Workflow
+metadata: { name: abandoned }
+spec:
+  task: price
+  args: [{ $int: '18446744073709551615' }]
+  cache: { ttl: 1h, sameImage: false }
+  waitForRelease: OrFail
+  cancel: true
+  cancelHandlers: true
+---
+apiVersion: arpeggio.dev/v1alpha1
+kind: CronWorkflow
+metadata: { name: catching-up }
+spec:
+  every: 1h
+  workflow: { task: load_orders, kwargs: { since: { $schedule: lastSuccessTime } } }
