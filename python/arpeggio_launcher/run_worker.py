@@ -50,6 +50,7 @@ from .spawned_processes import pass_on_launcher
 from .startup.devices import share_devices
 from .startup.image_check import refuse_release
 from .unique.awaiting_calls import drop_headers
+from .startup.native_threads import start_new_thread
 from .user_app.app_routes import AppRoutes
 from .user_app.broadcast_queues import consume_broadcasts
 from .worker_parts import WorkerParts
@@ -218,6 +219,8 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     _start_thread(parts.schedule.release_for_ever, DueSender(sender.app).send if parts.servers.is_rabbitmq else None)
     parts.main_loop.consumer = sender
     _start_thread(StallWatch(parts).watch_for_ever)
+    if parts.pod.pool_type in ('gevent', 'eventlet'):
+        start_new_thread(parts.lease.extend_while_greenlets_lag, (parts.servers.connect_to_in_flight_store(),))
 
 
 def _maintain_lease(parts: WorkerParts, consumer: Consumer) -> None:

@@ -151,6 +151,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/queues/eta-schedule.test.ts': 'older releases of Celery',
   'test/integration/rabbitmq/rabbitmq-celery-pods.test.ts': 'older releases of Celery, and attached workers',
   'test/integration/rabbitmq/rabbitmq-held-etas.test.ts': 'gevent, and threads with Celery 5.2',
+  'test/integration/celery-pools/greenlet-lease.test.ts': 'eventlet, an attached worker, and one that is blocked',
   'test/integration/rabbitmq/rabbitmq-lost-connections.test.ts': 'other pool types and releases, and a silent Redis',
   'test/integration/rabbitmq/rabbitmq-server-limits.test.ts': 'other pool types and releases',
   'test/integration/sent-canvases/canvases-sent.test.ts': 'RabbitMQ, and older releases of Celery',

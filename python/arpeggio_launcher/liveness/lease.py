@@ -26,6 +26,7 @@ from ..consuming.running_tasks import running_requests
 from ..pod import Pod
 from ..signature_check import differing
 from ..startup.hooks import StartupHooks
+from ..startup.native_threads import allocate_lock
 from ..suspects.isolation import Isolation
 from .reachability import Reachability
 from .work_done import WorkDone
@@ -33,6 +34,8 @@ from .work_done import WorkDone
 RENEW_SECONDS = 2
 # Restores a registration that was lost although the lease was not.
 REGISTER_SECONDS = 60
+# Within `RENEW_SECONDS`. A pod gets this much even with a CPU limit of 10m.
+MIN_BUSY_CPU_SECONDS = 0.02
 
 
 @dataclass(eq=False)
@@ -74,6 +77,22 @@ class Lease:
         with contextlib.suppress(*REDIS_ERRORS):
             self._exchange(self._report(), client)
         client.connection_pool.disconnect()
+
+    def extend_while_greenlets_lag(self, client: Redis) -> None:
+        """For a native thread. A renewal waits for all other greenlets in each round trip, and for one that computes.
+
+        A worker that uses no CPU time meanwhile is stuck, so its lease lapses and its tasks go to other pods.
+        """
+        never = allocate_lock()
+        never.acquire()
+        while not self._has_ended:
+            used = time.process_time()
+            never.acquire(timeout=RENEW_SECONDS)  # `time.sleep` would give this thread an event loop of its own.
+            is_late = time.monotonic() - self._renewed_at >= 2 * RENEW_SECONDS
+            if is_late and time.process_time() - used >= MIN_BUSY_CPU_SECONDS:
+                with contextlib.suppress(*REDIS_ERRORS):
+                    client.pexpire(self.in_flight.lease_key, shared.LEASE_MS)
+                client.connection_pool.disconnect()
 
     def renew_if_due(self) -> None:
         """For times in which Celery sends no heartbeats, each of which would renew the lease."""

@@ -1,4 +1,5 @@
 """An app that names another broker and result store, and tasks that show what became of a worker."""
+import ctypes
 import json
 import os
 import signal
@@ -58,6 +59,15 @@ def nap(name, seconds):
     notes.rpush("begun", name)
     time.sleep(seconds)
     return name
+
+
+@app.task(name="hold up")
+def hold_up(seconds, computes):
+    """Lets no other greenlet run."""
+    until = time.monotonic() + seconds
+    while time.monotonic() < until:
+        if not computes:
+            ctypes.CDLL(None).sleep(1)
 
 
 @app.task(name="kill")
