@@ -98,6 +98,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     KILL_TIME_KEY: keys.killTime(''),
     REST_KEY: keys.cordon(''),
     BATCHING_KEY: keys.batching(''),
+    CALL_KEY: keys.call(''),
     VOID_KEY: keys.voidedClaims(''),
     WAKE_LIST_KEY: keys.wakeList(''),
     LIST_IN_USE_KEY: keys.listInUse(''),

@@ -41,7 +41,8 @@ const messages: Readonly<Record<Concern, (what: string) => string>> = {
     'spec.prefetch messages, too few to fill a batch: increase spec.prefetch',
   PrefixDiffers: (what) =>
     `the app uses the global_keyprefix ${what}, but the workers use the connection's prefix, so the app's ` +
-    `clients wait forever: add the app's prefix to the connection Secret, under the key shown in parentheses`,
+    'clients wait forever: give the app the prefix that the connection Secret has under the key in parentheses, or ' +
+    "write the app's there if the Redis account may use it, which that of the chart's trial Redis may not",
   PrioritiesDiffer: (what) =>
     `the app sets ${what}, but the workers use the connection's value, so tasks with a priority may wait forever ` +
     'or run out of order: correct or remove the key shown in parentheses in the connection Secret',

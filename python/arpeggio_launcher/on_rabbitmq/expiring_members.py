@@ -19,7 +19,7 @@ from kombu.message import Message
 
 from ..consuming.message_origin import ORIGIN, origin_of
 from ..pod_status import log
-from .republish import publish_copy
+from .republish import publish_copy, republish
 
 LEAD_SECONDS = 2
 MAX_MESSAGES = 1000
@@ -35,6 +35,13 @@ class ExpiringMembers:
             self._expires_at.pop(origin_of(message), None)
             if _expiry_of(message) < math.inf:
                 self._expires_at[origin_of(message)] = _expiry_of(message)
+
+    def before_requeue(self, message: Message) -> None:
+        """RabbitMQ deletes a requeued member by its original time, so that is watched again or removed now."""
+        if _expiry_of(message) <= time.time() + 2 * LEAD_SECONDS:
+            republish(message)
+        elif _expiry_of(message) < math.inf:
+            self.see(message)
 
     def rescue_if_due(self, app: Celery) -> None:
         for queue, expires_at in list(self._expires_at.items()):

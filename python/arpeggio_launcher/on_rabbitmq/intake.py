@@ -151,7 +151,7 @@ class RabbitIntake(Intake):
         kept = [each for each in requests if not _may_requeue(each)]
         for request in requests:
             if request not in kept:
-                _requeue(request)
+                self._requeue(request)
         return kept
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
@@ -217,7 +217,7 @@ class RabbitIntake(Intake):
             request.acknowledge()
             self._begin(request)
         elif is_shutting_down() and _may_requeue(request):
-            _requeue(request)  # A task may have just given it back, and here it would wait until the worker exits.
+            self._requeue(request)  # A task may have just given it back, and here it would wait until the worker exits.
         elif self._must_wait(request) and _may_requeue(request):
             # A message that must not be requeued waits in the pool instead, so the in-flight record has it.
             self._surplus.append(Waiting(request, since or time.monotonic()))
@@ -283,7 +283,7 @@ class RabbitIntake(Intake):
         self._subscriptions.leave(queue)
         # A subscription that stays would get the message again at once.
         if _may_requeue(request) and queue not in auto_deleted_queues:
-            _requeue(request)
+            self._requeue(request)
         else:
             self._blocked.append(Waiting(request, time.monotonic()))
 
@@ -419,16 +419,20 @@ class RabbitIntake(Intake):
         for waiting in list(self._surplus):
             if time.monotonic() - waiting.since >= self._requeue_seconds and waiting in self._surplus:
                 self._surplus.remove(waiting)
-                _requeue(waiting.request)
+                self._expiring.before_requeue(waiting.request.message)
+                self._requeue(waiting.request)
+
+    def _requeue(self, request: Request) -> None:
+        message = request.message
+        state.task_ready(request)
+        message.is_unbegun = True  # See `republish.py`.
+        if not may_be_copy(message) and self._outage.may_ask_redis():
+            with contextlib.suppress(*REDIS_ERRORS):
+                message.is_new_call = self._in_flight.knows_equal_call(message, self.queue_of(request))
+        message.reject(requeue=True)
 
 
 def _may_requeue(request: Request) -> bool:
     """A new call that equals an earlier one would come again as a copy of that, and be dropped."""
     returns: int = request.message.headers.get('x-delivery-count') or 0
     return returns < MAX_RETURNS and not request.acknowledged and not may_be_repeated_call(request.message)
-
-
-def _requeue(request: Request) -> None:
-    state.task_ready(request)
-    request.message.is_unbegun = True  # See `republish.py`.
-    request.message.reject(requeue=True)

@@ -215,6 +215,11 @@ class RabbitRecord:
         reply: dict[str, Any] = json.loads(self._run(self._park, messages, texts, **request))
         return reply
 
+    def knows_equal_call(self, message: Message, queue: str) -> bool:
+        """Whether a call with this id and these arguments runs or has just ended. `calls.lua` describes the keys."""
+        key = f'{self._in_flight.prefix}{shared.CALL_KEY}{call_of(message)}'
+        return bool(self._in_flight.client.exists(key, f'{key}@{queue}'))
+
     def read_rules(self) -> dict[bytes, bytes]:
         return dict(self._in_flight.client.hgetall(self._in_flight.prefix + shared.QUEUE_RULES_KEY))
 

@@ -28,7 +28,7 @@ PROPERTIES = ('correlation_id', 'reply_to', 'priority', 'message_id', 'type')
 def requeue_or_republish(reject: Callable[..., None], message: Message, requeue: bool = False) -> None:
     # A task that rejects its own message must hit the delivery limit, or it would repeat forever. If the connection is
     # closed, RabbitMQ has requeued the message already.
-    if hasattr(message, 'is_unbegun') and message.headers.get('x-delivery-count'):
+    if _is_new_call(message) or (hasattr(message, 'is_unbegun') and message.headers.get('x-delivery-count')):
         republish(message)
     if not hasattr(message, 'is_republished'):
         return reject(message, requeue)
@@ -64,6 +64,11 @@ def mark_if_republished(make: Callable[..., None], message: Message, raw: Any, *
         message.compressed_body = raw.body  # For `parking.py`.
     if message.headers.pop(SENT_ANEW_HEADER, None):
         message.delivery_info['redelivered'] = True
+
+
+def _is_new_call(message: Message) -> bool:
+    """A first delivery that equals a recent call. Marked as redelivered, it would be dropped as a copy of that."""
+    return getattr(message, 'is_new_call', False)
 
 
 def _needs_copy(message: Message) -> bool:
@@ -118,7 +123,7 @@ def publish_copy(producer: Producer, message: Message) -> None:
         routing_key=origin_of(message),
         content_type=message.content_type,
         content_encoding=message.content_encoding,
-        headers={**sendable_headers(message), SENT_ANEW_HEADER: True},
+        headers={**sendable_headers(message), **({} if _is_new_call(message) else {SENT_ANEW_HEADER: True})},
         timeout=CONFIRM_SECONDS,
         **{name: message.properties[name] for name in PROPERTIES if message.properties.get(name) is not None},
     )

@@ -43,6 +43,22 @@ test.each(['TypeScript', 'prefork'] as const)(
   },
 );
 
+test.for([{ hoardSeconds: 1 }, { hoardSeconds: 7 }])(
+  'with `prefetch`, a chord fails if its members expire behind another task, in a worker that gives them back after $hoardSeconds s',
+  async ({ hoardSeconds }) => {
+    const { connection, start, send, sendChord, statuses, open, begun } = lab();
+    const worker = await start('prefork', { connection, settings: { prefetch: 5, hoardSeconds } });
+    onTestFailed(() => console.error(worker.output()));
+    await send('busy');
+    await expect.poll(begun, within).toEqual(['busy']);
+    const expiresAtMs = await sendChord();
+    await send('later');
+    await expect.poll(Date.now, within).toBeGreaterThan(expiresAtMs + 3_000);
+    open('busy', 'later');
+    await expect.poll(statuses, { timeout: 15_000 }).toEqual(['REVOKED', 'REVOKED', 'REVOKED', 'FAILURE']);
+  },
+);
+
 test('a chord of a Celery client fails, and does not hang, if its members expire while its pool starts from zero', async () => {
   const { queue, connection, start, sendChord, statuses } = lab();
   const place = { client: redis.client(), db: 0, prefix: '' };

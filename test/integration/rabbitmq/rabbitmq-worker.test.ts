@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
@@ -6,6 +6,7 @@ import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { runPython } from '../../support/celery/celery.ts';
 import { withBroker } from '../../support/connection.ts';
 import { gateFixture } from '../../support/processes/task-gates.ts';
+import { gatedWorkers } from '../../support/rabbitmq/gated-workers.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { scheduleInRedis } from '../../support/redis/clients.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
@@ -149,3 +150,23 @@ test('two workers that are started on one machine, and so have the same name, bo
   const held = `${inFlightKeyPrefix(redis.connection().resultKeyPrefix, rabbit.address)}unacked`;
   await expect.poll(() => redis.client().hlen(held)).toBe(2);
 });
+
+test.for(['prefork', 'TypeScript'] as const)(
+  'a call that repeats the id and arguments of one that has just ended runs, although it reached a full %s worker',
+  async (kind) => {
+    const within = { timeout: 60_000 };
+    const { start, send, open, begun, queue, idOf } = gatedWorkers(rabbit.address);
+    const transport = openAmqp({ address: rabbit.address, name: 'test' });
+    onTestFinished(() => transport.close());
+    await start(kind, { connection: withBroker(redis.connection(), rabbit.url), queues: [`${queue}-other`] });
+    open('twice');
+    await send('twice');
+    await expect.poll(() => redis.resultKeys().get(`celery-task-meta-${idOf('twice')}`), within).toContain('SUCCESS');
+    await send('busy', { queue: `${queue}-other` });
+    await expect.poll(begun, within).toEqual(['twice', 'busy']);
+    await send('twice');
+    await expect.poll(async () => (await transport.waiting([queue])).get(queue), within).toBe(1);
+    open('busy');
+    await expect.poll(begun, within).toEqual(['twice', 'busy', 'twice']);
+  },
+);

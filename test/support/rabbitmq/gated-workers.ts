@@ -32,6 +32,8 @@ export interface GatedWorkerOptions {
   readonly synchronousQueues?: readonly string[];
   /** Further arguments of `celery worker`. */
   readonly args?: readonly string[];
+  /** Further settings of the launcher. */
+  readonly settings?: LaunchOptions['settings'];
 }
 
 export interface GatedWorkers {
@@ -93,7 +95,7 @@ async function startGated(kind: WorkerKind, options: GatedWorkerOptions, folder:
   }
   const needsGreenlets = ['gevent', 'eventlet', 'asyncio'].includes(kind);
   const python = needsGreenlets ? { requirements: withGreenPools } : release && { release };
-  const settings = { synchronousQueues };
+  const settings = { synchronousQueues, ...options.settings };
   const worker = await startLaunched({ ...common, ...python, app: gatesApp, pool: kind, queues, env, settings, args });
   onTestFinished(() => worker.stop(0));
   // The process keeps only the tail of its log, which one traceback can fill.
