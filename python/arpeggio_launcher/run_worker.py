@@ -49,8 +49,8 @@ from .signature_check import check_signatures
 from .spawned_processes import pass_on_launcher
 from .startup.devices import share_devices
 from .startup.image_check import refuse_release
-from .unique.awaiting_calls import drop_headers
 from .startup.native_threads import start_new_thread
+from .unique.awaiting_calls import drop_headers
 from .user_app.app_routes import AppRoutes
 from .user_app.broadcast_queues import consume_broadcasts
 from .worker_parts import WorkerParts

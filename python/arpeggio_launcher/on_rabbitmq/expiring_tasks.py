@@ -14,5 +14,5 @@ def warn_of_expiring_tasks(**_: object) -> None:
     log(
         'RabbitMQ deletes a task that expires while it is queued: the task stays PENDING, and its chord may hang. '
         'A plain celery worker stores REVOKED for the few tasks it has prefetched, but a pool leaves waiting tasks in '
-        'the queue. Pass a timeout to get() for such tasks, and set prefetch: 5 in the pool if members of a chord expire'
+        "the queue. Pass a timeout to get() for such tasks, and set spec.prefetch to 5 if a chord's members expire"
     )
