@@ -2,15 +2,30 @@
 // older operator rejects a canvas that it cannot run.
 import { isParseable } from '#core/base/count-json-values.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
+import { countsItems } from '#core/resources/workflow/max-failures.ts';
 import { storedCanvasSchema } from '#core/resources/sent-canvases/stored-canvas.ts';
-import type { Canvas } from './element.ts';
+import type { Canvas, Element } from './element.ts';
+import { elementsIn } from './traverse-elements.ts';
 
 /** Raise it when an older operator would misread the text, or would display the canvas as a different spec. */
 const newestFormat = 3;
 
 /** The stored form of a canvas that a Celery client sent. */
 export function encodeSentCanvas({ root, finally: last, sent }: Canvas): string {
-  return JSON.stringify({ format: newestFormat, root, finally: last, sent });
+  // A canvas keeps its text from release to release. The spec of a worker-driven run is derived from its stored message
+  // at each read, and an interrupted takeover has stored the digest of that spec.
+  const elements = elementsIn(root);
+  if (last.length === 0 && !elements.some(needsSecondFormat)) return JSON.stringify({ format: 1, root, sent });
+  return JSON.stringify({ format: elements.some(needsThirdFormat) ? 3 : 2, root, finally: last, sent });
+}
+
+function needsThirdFormat(element: Element): boolean {
+  return element.kind === 'Task' && element.cache?.sameImage === false;
+}
+
+function needsSecondFormat(element: Element): boolean {
+  if (element.kind === 'Map') return countsItems(element.maxFailures);
+  return element.kind === 'Task' && (element.retry !== undefined || element.cache?.sameImage !== undefined);
 }
 
 /**
@@ -24,7 +39,6 @@ export function decodeSentCanvas(text: string): Result<Canvas, string> {
     if (typeof stored.format === 'number' && stored.format > newestFormat)
       return fail('was written by a newer version of Arpeggio');
     if (!storedCanvasSchema.safeParse(stored).success) return fail('is damaged');
-    // The first version of this text has no `finally`.
     return ok({ finally: [], ...stored });
   } catch {
     return fail('is damaged');
