@@ -13,7 +13,7 @@ const newestFormat = 3;
 /** The stored form of a canvas that a Celery client sent. */
 export function encodeSentCanvas({ root, finally: last, sent }: Canvas): string {
   // A canvas keeps its text from release to release. The spec of a worker-driven run is derived from its stored message
-  // at each read, and an interrupted takeover has stored the digest of that spec.
+  // at each read, and must not change while the run exists.
   const elements = elementsIn(root);
   if (last.length === 0 && !elements.some(needsSecondFormat)) return JSON.stringify({ format: 1, root, sent });
   return JSON.stringify({ format: elements.some(needsThirdFormat) ? 3 : 2, root, finally: last, sent });
