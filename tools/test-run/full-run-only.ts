@@ -185,6 +185,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/celery-pools/remote-control.test.ts': 'RabbitMQ, pickle, a restart and a pause',
   'test/integration/queues/revokes-at-zero.test.ts': 'each runtime on its second broker',
   'test/integration/queues/failed-task-dead-letters.test.ts': 'each runtime on its second broker',
+  'test/integration/safeguards/beside-native-celery.test.ts': 'each safeguard under each stress',
   'test/integration/worker-pools/failing-release-backlog.test.ts':
     'each runtime on its second broker, with 20,000 calls',
   'test/integration/attached/attached-commands.test.ts': 'further commands and pool types, and Celery 5.2',
