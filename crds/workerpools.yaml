@@ -4486,6 +4486,40 @@ spec:
                       - count
                       - restarts
                   x-kubernetes-list-type: atomic
+                replacedProcesses:
+                  maxItems: 10
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      pod:
+                        type: string
+                        maxLength: 253
+                        description: The name of the pod.
+                      count:
+                        type: integer
+                        minimum: 1
+                        description: How many processes the pod has replaced.
+                        format: int64
+                      task:
+                        type: string
+                        maxLength: 1000
+                        description: The task after which it replaced the last one.
+                      cudaError:
+                        description: The error of the dead CUDA context. Absent if the task was killed after a cancel or its step's timeLimit.
+                        type: string
+                        maxLength: 100
+                      at:
+                        type: string
+                        maxLength: 64
+                        format: date-time
+                        description: When it replaced the last one.
+                    required:
+                      - pod
+                      - count
+                      - task
+                      - at
+                  description: 'The pods that have replaced a process within the last day, the latest first: its CUDA context was dead, or its task did not stop.'
                 wrongClocks:
                   maxItems: 5
                   type: array

@@ -156,6 +156,7 @@ export interface ObservedPool {
     | 'ahead'
     | 'startup'
     | 'ejections'
+    | 'replacedProcesses'
     | 'gpuUse'
     | 'releaseHealth'
     | 'recentFailures'

@@ -7,6 +7,7 @@ import type { WorkReport } from '#core/scaling/task-time.ts';
 import type { QueueOutage } from '#core/why/queues/unavailable-queue.ts';
 import type { KeyQueuesReading } from './keyed-queues/key-queues.ts';
 import type { ScheduleReading } from './schedule.ts';
+import type { ReplacementReport } from '#core/resources/worker-pool/replaced-processes.ts';
 
 /** Counts the messages of one queue that one worker process has claimed and not yet acknowledged. */
 export interface InFlightCount {
@@ -57,6 +58,8 @@ export interface WorkerLease extends StartupReport {
   readonly lacksResults?: true;
   /** How far the worker's clock is ahead of cluster time. Absent if it is right. */
   readonly clockOffsetSeconds?: number;
+  /** Set once a Celery worker of this pod has replaced a process. */
+  readonly replaced?: ReplacementReport;
   /** Absent if the worker leaves GPUs alone. */
   readonly gpu?: GpuReport;
 }

@@ -349,6 +349,9 @@ export const DEATH_INVESTIGATION_SECONDS = 86_400;
 /** How long the mark of a withdrawn id is retained: longer than any message should wait. */
 export const MARKED_SECONDS = 7 * 86_400;
 
+/** With this prefix, an id among the marks has as its score the time at which a Celery worker may kill the task. */
+export const KILL_MARK_PREFIX = 'kill:';
+
 /** Maximum number of messages that one call of the schedule script handles. */
 export const MESSAGE_BATCH_SIZE = 200;
 

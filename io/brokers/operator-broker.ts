@@ -13,6 +13,7 @@ import type { OutboxEntry } from './outbox-entry.ts';
 import type { OtherQueues, QueueContents } from './queue-contents.ts';
 import type { QueueTransfer } from './queue-transfer.ts';
 import type { OperatorSchedule } from './schedule.ts';
+import type { KillRequest } from './revokes/kill-times.ts';
 
 export interface QueueDeclaration {
   readonly queue: string;
@@ -101,6 +102,8 @@ export interface OperatorBroker extends Pick<
    * Keeps the parked messages with these ids from being dispatched for `forMs`. With 0 they return to their positions.
    */
   readonly setAside?: (queue: string, ids: ReadonlySet<string>, forMs: number) => Promise<void>;
+  /** Lets Celery workers kill these tasks if they have not stopped by then. Call it before `revoke`. */
+  readonly setKillTimes?: (request: KillRequest) => Promise<void>;
   /**
    * Subscribes to the shutdowns of Celery workers, which then finish their running tasks but reply to no more requests.
    * Returns a function that unsubscribes.

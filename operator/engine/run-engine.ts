@@ -30,8 +30,9 @@ import { stopReasonOf } from './driver/stop-reason.ts';
 import { Backpressure } from './backpressure/backpressure.ts';
 import { SignalWatcher, type WatchedRun } from './signal-watcher.ts';
 import { PermitHolders, type PermitHolder } from './stopping/permit-holders.ts';
-import { stopAll, stopStored } from './stopping/withdraw.ts';
+import { killLater, stopAll, stopStored } from './stopping/withdraw.ts';
 import { SharedCalls } from './cache/shared-calls.ts';
+import { limits } from '#core/base/limits.ts';
 
 /** What a controller passes to the engine to begin a run. */
 export interface BeginRunRequest {
@@ -389,6 +390,7 @@ export class RunEngine {
     driver.stop({ reason: 'Deleted', message: 'the Workflow was deleted' });
     // A pass that is in progress may still publish messages. They must be withdrawn as well.
     await driver.ended();
+    await killLater(outstandingOf(driver), limits.stopGraceSeconds, this.ports);
     const running = await stopAll(outstandingOf(driver), this.ports);
     if (driver.run.plan.sent !== undefined) await driver.run.clientIdResults.storeAll();
     const { key, head, outbox } = driver.run;

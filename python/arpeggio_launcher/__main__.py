@@ -24,6 +24,9 @@ def main() -> None:
         from .gpus.search_path import use_gke_driver
 
         use_gke_driver(pod.gpus.get('gkeFolder', GKE_DRIVER_FOLDER))
+    from .startup.restart import Command
+
+    command = Command()
     show_celery_command(sys.argv[1:])
     if sys.argv[1:2] == [DESCRIBE_OPTION]:
         from .app_reports.app_description import print_description
@@ -34,6 +37,7 @@ def main() -> None:
         from .startup.init_process import fork_worker
 
         fork_worker(os.environ.pop('ARPEGGIO_STOP_MARKER'))
+        command.env.pop('ARPEGGIO_STOP_MARKER', None)
 
     from .liveness.hang_guard import HangGuard
     from .startup import native_threads  # noqa: F401
@@ -55,7 +59,7 @@ def main() -> None:
         from .run_worker import run_worker
     except ImportError as error:
         refuse_release('lacks a module or attribute that Arpeggio needs ({})'.format(error))
-    sys.exit(run_worker(pod, guard, gpu_monitor, sys.argv[1:]))
+    sys.exit(run_worker(pod, guard, gpu_monitor, command))
 
 
 if __name__ == '__main__':

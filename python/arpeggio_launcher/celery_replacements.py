@@ -481,6 +481,12 @@ class Replacements:
         )
         yield wrap('celery.concurrency.asynpool:AsynPool.on_process_alive(self, pid)', processes.on_process_alive)
         yield wrap('celery.concurrency.prefork:TaskPool.on_stop(self)', stop_unless_reading, processes.stop_pool)
+        # Ends a process whose CUDA context is dead, and lets it say whether its task is cleaning up.
+        yield wrap(
+            'celery.concurrency.asynpool:Worker.on_loop_start(self, pid)',
+            self._parts.replacement.exit_before_next_job,
+            self._parts.kill_times.answer_probes,
+        )
         # Replaces locks that were held when the process forked.
         yield wrap('redis.connection:ConnectionPool.reset(self)', replace_inherited_locks)
         # These three suspend time limits while Redis is full.

@@ -6,6 +6,7 @@ starts, and closed after it exits.
 
 from __future__ import annotations
 
+import atexit
 import contextlib
 import functools
 import os
@@ -40,7 +41,7 @@ from .liveness.stall_watch import StallWatch
 from .on_rabbitmq.expiring_tasks import warn_of_expiring_tasks
 from .on_redis.intake import RedisIntake
 from .pod import Pod
-from .pod_status import clear_online_mark, log
+from .pod_status import log
 from .replacing import missing_targets, replace_all
 from .settings.named_settings import log_notices, notices_of
 from .settings.pool_type import follow_real_type
@@ -58,12 +59,16 @@ from .worker_parts import WorkerParts
 if TYPE_CHECKING:
     from .gpus.monitor import Lines
     from .gpus.watch import GpuWatch
+    from .startup.restart import Command
 
 
-def run_worker(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, argv: list[str]) -> Any:
-    """`argv` are the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
+def run_worker(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, command: Command) -> Any:
+    """`sys.argv` has the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
+    argv = sys.argv[1:]
     pod.app_name = argv[1]
-    with worker_in_pod(pod, guard, gpu_monitor, pod.app_name):
+    with worker_in_pod(pod, guard, gpu_monitor, pod.app_name) as parts:
+        parts.replacement.command = command
+        atexit.register(parts.replacement.restart_if_replaced)  # It runs after the app's own functions.
         sys.argv = command_of(pod, argv)
         return _run_celery()
 
@@ -93,15 +98,7 @@ def worker_in_pod(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, app_pat
         with contextlib.closing(parts.schedule):
             yield parts
     finally:
-        clear_online_mark()
-        with contextlib.suppress(Exception):  # The broker connection is closed by now.
-            parts.conclusion.complete_at_exit()
-        parts.record.write()
-        parts.logs.close()
-        parts.stop_notice.close()
-        parts.lease.end()
-        parts.intake.end()
-        in_flight.close()
+        parts.close()
         parts.startup.exit_if_failed()
 
 
@@ -204,6 +201,8 @@ def _prepare_worker(parts: WorkerParts, sender: WorkController, **_: object) -> 
 def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     if isinstance(parts.values, Volume):
         _start_thread(parts.values.sweep_for_ever, parts.servers.connect_to_results(), parts.servers.results_prefix)
+    if parts.pod.pool_type == 'solo':
+        parts.stop_notice.watch_signals()
     parts.guard.arm()
     _start_thread(parts.guard.pulse_for_ever, has_task)
     if parts.servers.is_rabbitmq:
@@ -231,6 +230,8 @@ def _maintain_lease(parts: WorkerParts, consumer: Consumer) -> None:
         if parts.pod.acks_late:  # Otherwise nobody would run its tasks again.
             parts.locked_out.exit_if_due()
         try:
+            parts.replacement.restart_if_due()
+            parts.kill_times.enforce()
             parts.conclusion.complete_overdue()
             is_waiting = parts.full_redis.waits.is_waiting() or parts.lease.reachability.lacks_broker()
             if not has_heart or is_shutting_down() or is_waiting:

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import signal
 import time
 import uuid
 from datetime import datetime, timezone
@@ -27,6 +28,7 @@ class StopNotice:
         # Spawned processes inherit the variable. The name is random, because /tmp outlives a container.
         self._path = os.environ.setdefault(FILE_VARIABLE, f'/tmp/arpeggio-stop-{uuid.uuid4().hex}')
         self._announced: float | None = None
+        self._signals: int | None = None
         Context.arpeggio_stop_deadline = property(lambda _: self.deadline())
 
     def deadline(self) -> datetime | None:
@@ -38,6 +40,19 @@ class StopNotice:
     def on_shutdown(self, **_: object) -> None:
         """Runs in Celery's signal handler, so also while a task occupies the main thread."""
         self._announce(time.time() + int(os.environ.get('ARPEGGIO_DRAIN_SECONDS') or 3600))
+
+    def watch_signals(self) -> None:
+        """Python runs no signal handler while a task of the pool solo waits in a C call, but it writes to this pipe."""
+        self._signals, writing_end = os.pipe()
+        for end in (self._signals, writing_end):
+            os.set_blocking(end, False)
+        signal.set_wakeup_fd(writing_end, warn_on_full_buffer=False)
+
+    def is_stopping(self) -> bool:
+        with contextlib.suppress(BlockingIOError):
+            if self._signals is not None and signal.SIGTERM in os.read(self._signals, 1 << 16):
+                self.on_shutdown()
+        return self._announced is not None
 
     def read_kill_time(self) -> None:
         """Whoever evicts a pod may give it less than `drainTimeout`. Only the operator sees that."""

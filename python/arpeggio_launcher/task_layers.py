@@ -75,6 +75,8 @@ class TaskLayers:
             parts.logs.capture.keep_log if parts and parts.pod.keep_logs != 'None' else None,
             # Ends a duplicate of a `unique` call. Outside the tracer, which must not run for it.
             parts.merged_calls.end_if_merged if parts else None,
+            # Has the process replaced if its CUDA context is dead. Outside the tracer, whose hooks may use the GPU.
+            parts.dead_contexts.check_after_tracer if parts else None,
             # Frees the variables of a failed task. Outside the tracer, so that hooks and errbacks see them first.
             free_after_failure,
         ]
@@ -89,6 +91,8 @@ class TaskLayers:
             call_as_step,
             # Shares the value of a `unique` call. Inside the placeholders, to see whether the task has cleared them.
             parts.primary_calls.call_and_report if parts else None,
+            # Keeps a task from failing because another has killed the CUDA context. Inside all that report a failure.
+            parts.dead_contexts.hold_later_failures if parts else None,
         ]
 
     def around_run(self, task: Task) -> list[Wrapper | None]:

@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 from urllib.parse import urlsplit
 
@@ -32,6 +33,7 @@ from .endings.requeues import Requeues
 from .eta_schedule.entries import EntriesOnRabbit, EntriesOnRedis
 from .eta_schedule.schedule import Schedule
 from .full_redis.policy import FullRedis
+from .gpus.dead_contexts import DeadContexts
 from .kept_logs.manager import LogManager
 from .large_values.arguments import LargeArguments
 from .large_values.sources import results_reader
@@ -39,13 +41,16 @@ from .large_values.store import ValueStore
 from .large_values.volume import Volume
 from .liveness.ejection import Ejection
 from .liveness.hang_guard import HangGuard
+from .liveness.kill_times import KillTimes
 from .liveness.lease import Lease
 from .liveness.locked_out import LockedOut
 from .liveness.main_loop import MainLoop
+from .liveness.process_replacement import ProcessReplacement
 from .liveness.work_done import WorkDone
 from .on_redis.intake import RedisIntake
 from .on_redis.loop_connection import LoopConnection
 from .pod import Pod
+from .pod_status import clear_online_mark
 from .remote_control.catch_up import CatchUp
 from .results.client_ids import ClientIdResults
 from .results.one_trip_results import OneTripResults
@@ -156,11 +161,27 @@ class WorkerParts:
         self.catch_up = CatchUp(pod, in_flight, self.schedule)
         self.terminations = StoredTerminations(self.schedule)
         self.startup = StartupHooks(pod)
-        self.intake.slots = lambda: min(self.startup.slots(), instructions.max_slots)
+        self.replacement = ProcessReplacement(self)
+        self.dead_contexts = DeadContexts(self.replacement)
+        self.kill_times = KillTimes(self)
+        self.intake.slots = lambda: min(self.startup.slots(), instructions.max_slots, self.replacement.max_slots())
         self.lease = Lease(pod, in_flight, instructions, self.intake, isolation, self.work, self.startup)
+        self.lease.replacement_report = self.replacement.report
         self.startup.renew_lease = self.lease.renew
         if pod.pool_type in ('gevent', 'eventlet'):
             self.startup.renew_lease = lambda: self.lease.renew_beside_greenlets(servers.connect_to_in_flight_store())
+
+    def close(self) -> None:
+        """Stores what the worker has left to report, and ends its lease."""
+        clear_online_mark()
+        with contextlib.suppress(Exception):  # The broker connection is closed by now.
+            self.conclusion.complete_at_exit()
+        self.record.write()
+        self.logs.close()
+        self.stop_notice.close()
+        self.lease.end()
+        self.intake.end()
+        self.in_flight.close()
 
     def send_canvases(self, app: Celery) -> None:
         """Installs `arpeggio_celery` if the pool has a queue for canvases. An app that does so keeps its options."""

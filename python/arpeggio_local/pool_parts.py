@@ -46,6 +46,8 @@ def _report(attempt: Attempt) -> None:
 class NoInFlightRecord:
     """Replaces the intake and the dead letters. No message is lost here, and none outlives the command."""
 
+    has_stopped = False
+
     def queue_of(self, request: Request) -> str:
         return str(request.arpeggio_job['queue'])
 

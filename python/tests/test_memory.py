@@ -147,7 +147,7 @@ def fail_with_cycle(error):
 def test_a_process_with_a_gpu_also_frees_reference_cycles_but_collects_nothing_for_a_success_or_retry(
     monkeypatch, collect
 ):
-    monkeypatch.setattr(failed_tasks, '_has_cuda_driver', lambda: True)
+    monkeypatch.setattr(failed_tasks, 'loaded_cuda', lambda: True)
     traced(lambda: 1)
     traced(lambda self: self.retry(), bind=True)
     assert collect.call_count == 0

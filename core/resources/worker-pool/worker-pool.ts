@@ -31,6 +31,7 @@ import { recentFailuresSchema, releaseHealthSchema, undoFailingReleaseSchema } f
 import { startupStatusSchema } from './startup-status.ts';
 import { templateStatusSchema } from './template-status.ts';
 import { workloadRefRule, workloadRefSchema, workloadStatusSchema } from './workload-ref.ts';
+import { replacedProcessesSchema } from './replaced-processes.ts';
 
 const noPodsMessage = 'must be 1 or more; to stop all pods of the pool, set spec.paused: true';
 
@@ -284,6 +285,7 @@ export const workerPoolStatusSchema = z
     releaseHealth: releaseHealthSchema.exactOptional(),
     recentFailures: recentFailuresSchema.exactOptional(),
     ejections: ejectionsSchema,
+    replacedProcesses: replacedProcessesSchema.exactOptional(),
     wrongClocks: wrongClocksSchema.exactOptional(),
     remoteControl: remoteControlStatusSchema.exactOptional(),
     startup: startupStatusSchema

@@ -21,7 +21,7 @@ export const failureTypes = {
   TimeLimitExceeded:
     'The task ran longer than its timeLimit, and its worker neither stopped it nor reported the timeout.',
   Expired: 'No worker started the task before the time in its field `expires`.',
-  Unstoppable: 'The task was asked to stop but kept running. Its result is ignored.',
+  Unstoppable: 'The task was asked to stop but had not done so in time. Its result is ignored.',
   NoSuchField: 'A reference such as {$result: name.key} names a field that the result of that step does not have.',
   NotAList: 'The input of a map is not a list or is too long, or the map sets unpack: true and an item is not a list.',
   BatchMismatch: 'The task of a map that sets `batch` did not return a list with exactly one result for each item.',

@@ -28,6 +28,7 @@ import { troubleOf } from '../doctor/root-cause.ts';
 import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
 import { withCause, conditionOf, pluralize, tasksWait, waitingIn } from '../why.ts';
 import type { Cause, ObservedPool, WhyContext, Trouble, Why } from '../why.ts';
+import { describeReplacedProcesses } from './replaced-processes.ts';
 
 /** The most serious cause comes first. */
 export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
@@ -48,6 +49,7 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
     ...describePoolCommands(pool),
     ...warningsOf(troubles),
     ...memoryDeathsOf(pool, context),
+    describeReplacedProcesses(pool),
     ...describeWorkload(pool),
     ...results,
     describeGpuUse(pool),

@@ -111,6 +111,7 @@ export function operatorBrokerOnRabbit(options: RabbitOperatorBrokerOptions): Ra
     requeueFromUnresponsive: (podUid) => thenSend(left, redisBroker.requeueFromUnresponsive(podUid)),
     readDepths: (request) => readDepths({ ...options, left, queues, parking }, request),
     setAside: async (queue, ids, forMs) => redisBroker.setAside?.(queue, ids, forMs),
+    setKillTimes: async (request) => redisBroker.setKillTimes?.(request),
     maintainKeyQueues: (queue) => parking.maintain(queue),
     readdress: async (queue) => (await left.send()) + (await sendLists({ client, lists, sender }, queue)),
     ...queueDeclarers(transport, queues),

@@ -36,6 +36,7 @@ import { mergeCeleryDepths } from './depths/merge-celery-depths.ts';
 import { readOldest } from './read-oldest.ts';
 import { findUnfinishedDrops } from './waiting/drops.ts';
 import { otherQueuesOnRedis } from './waiting/other-queues.ts';
+import { setKillTimes } from '../revokes/kill-times.ts';
 
 /** How many messages of one list are moved at a time. The rest follow when the queue is next checked. */
 const BATCH_SIZE = 500;
@@ -87,6 +88,7 @@ export function operatorBrokerOnRedis(options: RedisOperatorBrokerOptions): Oper
     find: (queue, ids) => broker.find(queue, ids),
     withdraw: (queue, ids) => broker.withdraw(queue, ids),
     revoke: (ids) => broker.revoke(ids),
+    setKillTimes: (request) => setKillTimes(client, new BrokerKeys(prefix), request),
     queryWorkers: (ids) => broker.queryWorkers(ids),
     retire: (podUid, end, upTo) => broker.retire(podUid, end, upTo),
     requeueFromUnresponsive: (podUid) => broker.requeueFromUnresponsive(podUid),

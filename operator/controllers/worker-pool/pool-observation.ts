@@ -46,6 +46,7 @@ import {
 } from './pool-demand.ts';
 import type { QueueLimits } from './queue-loads.ts';
 import { type PoolQueues, queuesOfPool } from '../../observed/pool-queues.ts';
+import type { ReplacementReport } from '#core/resources/worker-pool/replaced-processes.ts';
 
 /** Everything that was observed about a pool at one moment. */
 export interface PoolObservation {
@@ -67,6 +68,8 @@ export interface PoolObservation {
   /** Describes a draining pod that is cut off from Redis. */
   readonly cutOff?: CauseReport;
   readonly startup?: StartupStatus;
+  /** By the name of the pod. */
+  readonly replacements?: ReadonlyMap<string, ReplacementReport>;
   readonly wrongClocks?: WrongClocks;
   readonly remoteControl?: RemoteControlStatus | undefined;
   /** The concerns that its Celery workers have reported about their settings. Absent until one has reported. */
@@ -230,6 +233,7 @@ function observeWork(
     wrongClocks: wrongClocksOf(pods, reading.leases, pool.status?.wrongClocks),
     workers: workerPodsOf(pods, reading),
     leases: reading.leases,
+    replacements: replacementsOf(pods, reading),
     lastTaskAtMs: deps.lastTasks.atMsOf(keyOf(pool)),
     outlook: outlookOf({ pool, queues }, sharingPools, sources),
     queueLimits: isAdaptive(pool) ? findQueueLimits({ pool, queues }, sharingPools, sources) : undefined,
@@ -329,6 +333,15 @@ function slotsOf(pods: readonly Pod[], { leases, cordoned, ejections }: DepthRea
     .reduce((sum, { slots, room = slots }) => sum + Math.max(0, slots - room), 0);
   const free = uncordoned.reduce((sum, lease) => sum + freeOf(lease), 0);
   return { busy, free, ...(closedForSuspects === 0 ? {} : { closedForSuspects }) };
+}
+
+function replacementsOf(pods: readonly Pod[], { leases }: DepthReading): ReadonlyMap<string, ReplacementReport> {
+  return new Map(
+    leases.flatMap(({ podUid, replaced }) => {
+      const pod = replaced && pods.find(({ metadata }) => metadata.uid === podUid);
+      return replaced === undefined || pod === undefined ? [] : [[pod.metadata.name, replaced] as const];
+    }),
+  );
 }
 
 function ejectionsOf(pods: readonly Pod[], { ejections }: DepthReading): ReadonlyMap<Pod, StoredEjection> {

@@ -29,6 +29,7 @@ import { keepsResultBackend } from '../../observed/app-result-backend.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 import type { Decisions } from './scaling-decision.ts';
+import { mergeReplacedProcesses } from '#core/resources/worker-pool/replaced-processes.ts';
 
 interface StatusInputs {
   readonly decisions: Decisions;
@@ -68,6 +69,7 @@ export function buildPoolStatus(
     ...defined({ continuesCanvases: pass.seen.continuesCanvases }),
     ...defined({ keepsResultBackend: keepsResultBackend(pool, pass.seen.leases) }),
     ...defined({ template: templateStatusOf(pass), startup: pass.seen.startup, ejections: pass.ejections }),
+    ...replacedStatusOf(pool, pass, nowMs),
     ...pass.failures,
     ...policyStatusOf(pass),
     ...gpuStatusOf(pass, gpuUse),
@@ -106,6 +108,10 @@ function policyStatusOf({ adaptive, unusedPods, expiredTasks }: PoolReconcileRes
 function gpuStatusOf({ seen }: PoolReconcileResult, gpuUse: StatusInputs['gpuUse']): Partial<WorkerPoolStatus> {
   const { faults = [] } = seen.gpus ?? {};
   return defined({ gpuFaults: faults.length === 0 ? undefined : [...faults], gpuUse });
+}
+
+function replacedStatusOf({ status }: WorkerPool, { seen }: PoolReconcileResult, nowMs: number) {
+  return defined({ replacedProcesses: mergeReplacedProcesses(status?.replacedProcesses, seen.replacements, nowMs) });
 }
 
 function beatReasonOf(pool: WorkerPool): string | undefined {

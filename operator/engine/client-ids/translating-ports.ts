@@ -131,6 +131,7 @@ function translatingBroker(broker: RunBroker, ids: ClientIdRegistry): RunBroker 
         ? broker.withdraw(queue, encodedIds)
         : among(encodedIds, broker.withdraw(queue, withBoth(encodedIds))),
     setAside: async (queue, encodedIds, forMs) => broker.setAside?.(queue, new Set([...encodedIds].map(onWire)), forMs),
+    setKillTimes: async (request) => broker.setKillTimes?.(request),
     revoke: (encodedIds) => broker.revoke(ids.isEmpty ? encodedIds : withBoth(encodedIds)),
     queryWorkers: (encodedIds) => {
       if (ids.isEmpty) return broker.queryWorkers(encodedIds);

@@ -33,7 +33,7 @@ export interface RunLog {
 /** The part of the broker that the engine uses. */
 export type RunBroker = Pick<
   OperatorBroker,
-  'find' | 'withdraw' | 'revoke' | 'queryWorkers' | 'subscribeToShutdowns' | 'publish' | 'setAside'
+  'find' | 'withdraw' | 'revoke' | 'queryWorkers' | 'subscribeToShutdowns' | 'publish' | 'setAside' | 'setKillTimes'
 >;
 
 export interface RunsCache {

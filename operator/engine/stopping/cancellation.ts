@@ -10,7 +10,9 @@ import { readAttemptEvents } from '../ports/attempt-events.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { RunHandle } from '../run/run-handle.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
-import { withdraw } from './withdraw.ts';
+import { killLater, withdraw } from './withdraw.ts';
+
+type Ports = Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results' | 'revoked'>;
 
 export const stopGraceMs = limits.stopGraceSeconds * 1_000;
 /** The interval at which revokes are repeated. A worker that began a task since the last one has not received it. */
@@ -27,13 +29,13 @@ const minIntervalMs = 250;
  */
 export class Cancellation {
   readonly #driver: RunHandle;
-  readonly #ports: Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'>;
+  readonly #ports: Ports;
   /** When each running task was first revoked, by the id of its message. */
   #revokedAtMs: ReadonlyMap<string, number> | undefined;
   #enforcedAtMs = -Infinity;
   #isBusy = false;
 
-  constructor(driver: RunHandle, ports: Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results'>) {
+  constructor(driver: RunHandle, ports: Ports) {
     this.#driver = driver;
     this.#ports = ports;
   }
@@ -89,6 +91,7 @@ export class Cancellation {
     }
     const inGrace = running.filter((each) => remainingGraceMs(each) > 0);
     if (inGrace.length === 0) return undefined;
+    if (this.#driver.run.view.state.cancelled !== '') await killLater(inGrace, limits.stopGraceSeconds, this.#ports);
     await this.#revoke(inGrace);
     return inGrace.reduce((minMs, each) => Math.min(minMs, remainingGraceMs(each)), revokeIntervalMs);
   }

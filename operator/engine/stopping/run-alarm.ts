@@ -14,7 +14,7 @@ import type { LiveRun } from '../run/live-run.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import { msUntilDeadline } from '../run/requested-change.ts';
 import { OverdueReasons } from './overdue-reasons.ts';
-import { tryWithdraw, stopAll } from './withdraw.ts';
+import { killLater, tryWithdraw, stopAll } from './withdraw.ts';
 
 /**
  * Maximum duration of one timer. The local clock and that of Redis may drift apart, so the time must be rechecked
@@ -25,7 +25,7 @@ const maxTimerMs = 24 * 3_600_000;
 /** Delay before a broker that did not respond is tried again. */
 const retryDelayMs = 1_000;
 
-export interface AlarmPorts extends Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results' | 'onExpired'> {
+export interface AlarmPorts extends Pick<RunPorts, 'broker' | 'log' | 'clock' | 'results' | 'onExpired' | 'revoked'> {
   /** The clock of the run's Redis. */
   readonly storeClock: Pick<StoreClock, 'nowMs'>;
 }
@@ -144,6 +144,9 @@ async function endOverdue(
     const expired = overdue.filter((each) => each.type === 'Expired' && taken.has(keyOf(each))).flatMap(sentOf);
     for (const route of expired.flatMap(({ slot }) => driver.run.routeOf(slot) ?? [])) ports.onExpired?.(route);
     for (const each of described) if (!unknown.has(keyOf(each))) end(driver, each, taken.has(keyOf(each)));
+    // The time limits of a sent canvas may come from its app's settings, and stay as in Celery.
+    const ranTooLong = overdue.filter(({ type }) => type === 'TimeLimitExceeded').flatMap(sentOf);
+    if (driver.run.plan.sent === undefined) await killLater(ranTooLong, 0, ports);
     await stopAll(overdue.filter(({ by }) => by === 'Fail').flatMap(sentOf), ports);
     if (unanswered.length > 0) return Math.min(retryDelayMs, msUntil(driver, nextTicks ?? Infinity));
   }

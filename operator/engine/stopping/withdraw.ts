@@ -155,6 +155,24 @@ function inFlightTasks(run48: string, { head, slots, maps }: StoredRun): readonl
     });
 }
 
+/**
+ * Lets Celery workers kill these tasks of one run if they have not stopped by then. Call it before they are revoked,
+ * because the operator's own revoke may name the id of a sent canvas, and would then pass for its client's.
+ */
+export async function killLater(
+  tasks: readonly Outstanding[],
+  afterSeconds: number,
+  { broker, log, revoked }: Pick<RunPorts, 'broker' | 'log' | 'revoked'>,
+): Promise<void> {
+  const canvasId = tasks[0]?.driver.run.plan.sent?.id;
+  if (tasks.length === 0 || (canvasId !== undefined && revoked?.has(canvasId) === true)) return;
+  try {
+    await broker.setKillTimes?.({ ids: tasks.map(({ messageId }) => messageId), afterSeconds, canvasId });
+  } catch (error) {
+    log.warn({ error: errorText(error) }, 'could not store when running tasks are killed; they may run to their end');
+  }
+}
+
 /** Asks workers to stop these tasks. Returns whether the broker accepted the request. */
 async function revoke(ids: ReadonlySet<string>, { broker, log }: BrokerPorts): Promise<boolean> {
   if (ids.size === 0) return true;

@@ -159,6 +159,8 @@ const reportedFields = [
   'clockOffsetSeconds',
 ] as const;
 
+const nestedReportsOf = ({ gpu, command, replaced }: WorkerLease): string => JSON.stringify([gpu, command, replaced]);
+
 /** The pods whose workers report something new, and those that were cordoned or uncordoned. */
 export function changedPods(before: DepthReading | undefined, after: DepthReading): ReadonlySet<string> {
   const past = new Map(before?.leases.map((lease) => [lease.podUid, lease]));
@@ -168,7 +170,7 @@ export function changedPods(before: DepthReading | undefined, after: DepthReadin
     past.delete(podUid);
     if (known?.busy !== busy || known.slots !== slots || known.room !== room) return true;
     if (reportedFields.some((field) => known[field] !== lease[field])) return true;
-    if (JSON.stringify([known.gpu, known.command]) !== JSON.stringify([lease.gpu, lease.command])) return true;
+    if (nestedReportsOf(known) !== nestedReportsOf(lease)) return true;
     return known.done?.running !== done?.running || known.isLoading !== isLoading;
   });
   const wasCordoned = before?.cordoned ?? new Map<string, number>();

@@ -25,6 +25,8 @@ from ..step_ids import is_of_workflow, is_step_id, replaced_step_of, step_of_cli
 if TYPE_CHECKING:
     from ..eta_schedule.schedule import Schedule
 
+KILL_MARK_PREFIX = 'kill:'
+
 
 class Withdrawals:
     """Reads the set of withdrawn task ids, to which the operator adds each task that it revokes."""
@@ -42,6 +44,14 @@ class Withdrawals:
 
     def includes(self, request: Request) -> bool:
         return self._instructions.has_withdrawn and bool(self.among({request.id, _step_of(request)}))
+
+    def kill_time_of(self, request: Request) -> float | None:
+        """In cluster time. The operator sets it for a step whose run is cancelled, or whose `timeLimit` has passed."""
+        if not self._instructions.has_withdrawn:
+            return None
+        key = self._in_flight.prefix + WITHDRAWN_KEY
+        seconds: float | None = self._in_flight.client.zscore(key, KILL_MARK_PREFIX + _step_of(request))
+        return seconds
 
     def stop_unreached(self, consumer: Consumer) -> None:
         """A worker that shuts down receives no revoke, and the operator does not always know the id of a task."""

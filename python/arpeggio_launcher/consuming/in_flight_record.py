@@ -92,6 +92,11 @@ class InFlightRecord:
         """Marks the task as not started, with a time far ahead, so that it is no suspect if the worker dies now."""
         self.client.zadd(self.index_key, {tag: time.time() + 1e9}, xx=True)
 
+    def mark_all_waiting(self, but: set[str]) -> None:
+        """Also covers the messages of which Celery has not made requests yet."""
+        for tag in {each.decode() for each in self.client.hkeys(self.messages_key)} - but:
+            self.mark_waiting(tag)
+
     def register(self, pipe: Pipeline) -> None:
         """A lease renewal registers the record again, because Redis may have lost its data."""
         pipe.hsetnx(*self.enlisting)

@@ -34,6 +34,8 @@ class Intake(ABC):
         self._isolation = isolation
         # The slots whose processes have loaded: see `startup/hooks.py`.
         self.slots: Callable[[], int] = lambda: pod.slots
+        # Set for good when the worker is about to restart: see `liveness/process_replacement.py`.
+        self.has_stopped = False
         self.rate_limits = RateLimits(pod, instructions, is_shutting_down, self.adjust_capacity, self.give_back)
 
     def is_closed(self) -> bool:

@@ -7,11 +7,12 @@ the message is only recorded, as are the events that Celery sends. `Conclusion` 
 from __future__ import annotations
 
 import contextlib
+from threading import get_ident
 from typing import TYPE_CHECKING, Any, Callable, Iterator
 
 from billiard.einfo import ExceptionInfo
 from celery.app import trace
-from celery.exceptions import TimeLimitExceeded
+from celery.exceptions import TaskRevokedError, TimeLimitExceeded
 from celery.worker import state as worker_state
 from celery.worker.request import Request
 
@@ -35,6 +36,8 @@ class WatchedRequest(Request):
     arpeggio_has_ended = False
     # Whether the task's code may be running. `escaped_errors.py` sets it.
     arpeggio_runs_code = False
+    # In the pools solo and threads, the thread that runs it.
+    arpeggio_thread = 0
     # The end that Celery is handling now, or that waits for the code to stop.
     arpeggio_ending: Ending | None = None
     # The state in which the task ends because the worker is stopping it.
@@ -57,6 +60,9 @@ class WatchedRequest(Request):
 
     def on_accepted(self, *args: Any, **kwargs: Any) -> None:
         conclusion = self.arpeggio_conclusion
+        if conclusion.intake.has_stopped:  # It was prefetched, and returns to its queue.
+            raise TaskRevokedError('the task is not started, because its worker restarts')
+        self.arpeggio_thread = get_ident()
         if not self.arpeggio_has_ended:
             conclusion.attempts.on_start(self)
             if conclusion.primary_calls:

@@ -19,6 +19,7 @@ import sys
 import time
 from typing import Any, Callable, Generator, Iterator
 
+from ..loaded_cuda import loaded_cuda
 from ..shared_with_operator import GPU_TIMES
 from ..startup.new_interpreter import run_in_new_interpreter
 from .driver import LOSS_CODES, NVML_ERROR_UNKNOWN, check_cuda, read_nvml
@@ -183,10 +184,5 @@ class Monitor:
 
 def start_monitor(settings: dict[str, Any], in_new_interpreter: bool = False) -> Lines:
     # The app of an attached worker may use a GPU already. NVML's pids may be the host's, so it can only be counted.
-    own_processes = 1 if in_new_interpreter and _has_loaded_cuda() else 0
+    own_processes = 1 if in_new_interpreter and loaded_cuda() else 0
     return Lines(Monitor(settings, own_processes).messages, in_new_interpreter)
-
-
-def _has_loaded_cuda() -> bool:
-    with open('/proc/self/maps', 'rb') as maps:
-        return b'/libcuda.so' in maps.read()

@@ -9,7 +9,8 @@ from __future__ import annotations
 import ctypes
 import os
 import signal
-import sys
+
+from ..startup.restart import Command
 
 LOAD_SECONDS = 10
 
@@ -21,11 +22,11 @@ def use_gke_driver(folder: str) -> None:
         return
     if libraries in os.environ.get('LD_LIBRARY_PATH', '').split(':') or _driver_loads():
         return
-    # The original variables, because wrappers such as OpenTelemetry's remove theirs once Python has started.
-    env = dict(each.split('=', 1) for each in _words_of('environ') if '=' in each[1:])
+    command = Command()
+    env = command.env
     env['LD_LIBRARY_PATH'] = ':'.join(filter(None, [env.get('LD_LIBRARY_PATH'), libraries]))
     env['PATH'] = ':'.join([env.get('PATH') or os.defpath, os.path.join(folder, 'bin')])
-    os.execve(sys.executable, [sys.executable, *_words_of('cmdline')[1:]], env)
+    command.execute()
 
 
 def _driver_loads() -> bool:
@@ -39,8 +40,3 @@ def _driver_loads() -> bool:
         finally:
             os._exit(1)
     return os.waitpid(child, 0)[1] == 0
-
-
-def _words_of(name: str) -> list[str]:
-    with open(f'/proc/self/{name}', 'rb') as file:
-        return [os.fsdecode(word) for word in file.read().split(b'\0')[:-1]]

@@ -15,10 +15,11 @@ import os
 import signal
 import tempfile
 import time
-from typing import Callable, Iterator
+from typing import Callable
 
 from ..pod_status import report_termination
 from ..startup.new_interpreter import run_in_new_interpreter
+from ..startup.restart import children_of
 
 MAX_MISSED_CHECKS = 12
 PR_SET_PDEATHSIG = 1
@@ -85,7 +86,7 @@ class HangGuard:
                 report_termination(
                     'WorkerStalled', 'the main process of this worker is frozen and is running no task; restarting it'
                 )
-                for child in set(_children_of(worker)) - {os.getpid()}:
+                for child in set(children_of(worker)) - {os.getpid()}:
                     os.kill(child, signal.SIGKILL)
                 os.kill(worker, signal.SIGKILL)
 
@@ -94,13 +95,3 @@ def _release_free_memory() -> None:
     """Unpacking the launcher leaves free pages. The watchdog would keep a copy of each that the worker uses again."""
     with contextlib.suppress(AttributeError, OSError):  # Only glibc has this function.
         ctypes.CDLL(None).malloc_trim(0)
-
-
-def _children_of(parent: int) -> Iterator[int]:
-    for name in filter(str.isdigit, os.listdir('/proc')):
-        try:
-            with open(f'/proc/{name}/stat', 'rb') as file:
-                if int(file.read().rsplit(b') ', 1)[1].split()[1]) == parent:
-                    yield int(name)
-        except OSError:
-            pass  # The process has ended.

@@ -52,6 +52,7 @@ class Lease:
     # Empty unless the worker is attached: see `app_reports/worker_command.py`.
     command: dict[str, object] = field(default_factory=dict)
     reachability: Reachability = field(default_factory=Reachability)
+    replacement_report: Callable[[], dict[str, object]] = dict
     gpu_report: Callable[[], dict[str, object]] | None = None
 
     _renewed_at: float = 0
@@ -131,6 +132,9 @@ class Lease:
             report.update(room=min(room, self.pod.slots), isolatesSuspect=True)
         if self.command:
             report['command'] = self.command
+        replaced = self.replacement_report()
+        if replaced:
+            report['replaced'] = replaced
         if self.gpu_report:
             report['gpu'] = self.gpu_report()
         if self.instructions.has_lost_gpu:

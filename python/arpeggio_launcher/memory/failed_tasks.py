@@ -8,10 +8,8 @@ a collection.
 from __future__ import annotations
 
 import contextlib
-import ctypes
 import functools
 import gc
-import os
 import re
 import sys
 import traceback
@@ -20,6 +18,7 @@ from typing import Any, Iterable
 
 from celery.exceptions import TaskPredicate
 
+from ..loaded_cuda import loaded_cuda
 from ..replacing import Wrapper
 from ..shared_with_operator import GPU_OUT_OF_MEMORY
 
@@ -28,7 +27,7 @@ def free_after_failure(call: Wrapper, task: Any, task_id: str, args: Any, kwargs
     try:
         outcome = call(task, task_id, args, kwargs, fields)
     except BaseException as error:  # Such as the hard time limit of a coroutine or a greenlet.
-        if not _has_cuda_driver():
+        if not loaded_cuda():
             raise
         escaped = error
     else:
@@ -49,7 +48,7 @@ def free_variables(*raised: object) -> None:
         _detach_frames(error, is_outermost=error is raised[0])
     # A full collection takes 100 ms or more with a large library, and `retry` or `replace` alone is no failure.
     has_failed = any(error.__traceback__ and not isinstance(error, TaskPredicate) for error in errors)
-    if is_out_of_memory or (has_failed and _has_cuda_driver()):
+    if is_out_of_memory or (has_failed and loaded_cuda()):
         gc.collect()
     if is_out_of_memory:
         _empty_caches()
@@ -102,13 +101,6 @@ def _empty_frame(file: str, function: str) -> FrameType:
         generate.__code__ = generate.__code__.replace(co_name=function)
     frame: FrameType = generate().gi_frame
     return frame
-
-
-def _has_cuda_driver() -> bool:
-    try:
-        return bool(ctypes.CDLL('libcuda.so.1', os.RTLD_NOLOAD))
-    except OSError:
-        return False
 
 
 def _empty_caches() -> None:

@@ -24,6 +24,11 @@ def record_start(client: Redis, prefix: str, pod_uid: str, start: int) -> None:
         client.hdel(key, str(old), f'{shared.CAUSE_FIELD}{old}')
 
 
+def record_cause(client: Redis, prefix: str, pod_uid: str, start: int, cause: str) -> None:
+    """For a worker that restarts inside its container, which the operator does not see end."""
+    write_bounded(client, ('HSET', prefix + shared.LIVES_KEY + pod_uid, f'{shared.CAUSE_FIELD}{start}', cause))
+
+
 def lost_workers_in(headers: Mapping[str, Any], count: int) -> list[str | None]:
     """The last `count` workers that died with this message, oldest first. None if an older release named none."""
     value = headers.get(shared.LOST_WITH_HEADER)

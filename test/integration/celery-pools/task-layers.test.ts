@@ -25,16 +25,16 @@ async function stacksIn(pool: Pool, broker: Broker, tasks: readonly string[], en
   return JSON.parse(await runPython(options, `import layers; layers.print_stacks(${JSON.stringify(tasks)})`));
 }
 
-const outer = 'step_endings around_tasks primary_calls';
+const outer = 'step_endings around_tasks primary_calls dead_contexts';
 const inner = 'errbacks arguments halves';
 
 function expectedIn(pool: Pool, broker: Broker): Record<string, string> {
   const inThread = (stack: string): string => (pool === 'asyncio' ? `blocking_calls ${stack}` : stack);
-  const plain = `capture merged_calls failed_tasks tracer ${outer} ${inner}`;
+  const plain = `capture merged_calls dead_contexts failed_tasks tracer ${outer} ${inner}`;
   const layers = {
     before_start: 'step_endings around_tasks',
     plain,
-    with_call: `capture merged_calls failed_tasks tracer ${outer} __call__ ${inner}`,
+    with_call: `capture merged_calls dead_contexts failed_tasks tracer ${outer} __call__ ${inner}`,
     ...(pool !== 'gevent' && pool !== 'eventlet' && { coroutine: `${plain} tasks` }),
   };
   return {
@@ -67,10 +67,10 @@ test.for<readonly [Pool, Broker]>([
 );
 
 test.for<readonly [Pool, string, string]>([
-  ['prefork', 'fork', 'Sentry capture merged_calls failed_tasks'],
+  ['prefork', 'fork', 'Sentry capture merged_calls dead_contexts failed_tasks'],
   ...inFullRun(
-    ['threads', 'fork', 'capture merged_calls failed_tasks Sentry'],
-    ['prefork', 'spawn', 'Sentry capture merged_calls failed_tasks'],
+    ['threads', 'fork', 'capture merged_calls dead_contexts failed_tasks Sentry'],
+    ['prefork', 'spawn', 'Sentry capture merged_calls dead_contexts failed_tasks'],
   ),
 ])(
   "Sentry's Celery integration wraps Arpeggio's task wrappers, so that it sees their errors (%s pool, start method %s)",

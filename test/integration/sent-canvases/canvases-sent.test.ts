@@ -15,7 +15,7 @@ import { readObject, untilCondition } from '../../support/kubernetes/conditions.
 import { openTestNamespace, type TestNamespace } from '../../support/kubernetes/namespace.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
-import { brokerOf } from '../../support/redis/clients.ts';
+import { brokerKeysOf, brokerOf } from '../../support/redis/clients.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { borrowCluster, type BorrowedCluster } from '../../support/shared-clusters/borrow-cluster.ts';
 import { readUnsealed } from '../../support/runs/unseal.ts';
@@ -68,6 +68,8 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
       connection: withBroker(redis.connection(db), broker === 'Redis' ? undefined : rabbit.url),
     });
     const db = broker === 'Redis' ? 0 : 1;
+    const killTimes = async () =>
+      (await brokerKeysOf(servers().connection).zrange('arp:marked', '0', '-1')).filter((id) => id.startsWith('kill:'));
 
     beforeAll(async () => {
       space = await openTestNamespace(cluster.api, `canvases-${db}`, servers().connection);
@@ -260,10 +262,12 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
         'show([result.state, type(error).__name__])',
       ]);
       expect(shown).toEqual(['REVOKED', 'TaskRevokedError']);
+      await expect.poll(killTimes).toHaveLength(1);
     });
 
     describe("a client's revoke", () => {
-      test('cancels a running canvas', async () => {
+      test('cancels a running canvas, and lets no worker kill its task', async () => {
+        const before = await killTimes();
         const shown = await python([
           "result = app.send_task('arpeggio.run', [chain(stuck.si('revoked'), load.si(1))], queue='workflows')",
           "until(lambda: notes.exists('test:called:revoked'))",
@@ -279,6 +283,7 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
           60_000,
           async () => (await workflowOf(id)).status?.state === 'Cancelled',
         );
+        expect(await killTimes()).toEqual(before);
       });
 
       test("prevents a canvas from ever starting if it is still waiting for the queue's `maxRunning` limit", async () => {

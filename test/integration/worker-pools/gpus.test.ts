@@ -119,6 +119,7 @@ async function open(runtime: 'TypeScript' | 'prefork' | 'gevent' | 'solo', optio
     ARPEGGIO_POD_NAME: pod.metadata.name,
     ARPEGGIO_GPUS: JSON.stringify({ ...(JSON.parse(variable('ARPEGGIO_GPUS')) as object), ...times, gkeFolder }),
     GPU_STAND_IN: join(folder, 'state'),
+    ARPEGGIO_STATE_DIR: folder,
     ...(options.layout === undefined ? onPaths : { LD_LIBRARY_PATH: '/of/the/image' }),
   };
   const common = { connection, podUid: pod.metadata.uid, concurrency: Number(variable('ARPEGGIO_CONCURRENCY')), env };
@@ -175,6 +176,18 @@ async function open(runtime: 'TypeScript' | 'prefork' | 'gevent' | 'solo', optio
 
 const metrics = async () => (await fetch(`http://127.0.0.1:${String(operator.metricsPort)}/metrics`)).text();
 const required = { accelerator: { check: 'Require' } };
+
+test('`why` counts the processes that were replaced for a dead CUDA context, and neither the GPU nor the release is blamed', async () => {
+  const pool = await open('solo', { spec: required });
+  await pool.start();
+  for (let call = 0; call < 2; call += 1)
+    await expect((await pool.send('break_context')).get()).rejects.toThrow('device-side assert');
+  await expect
+    .poll(async () => formatWhyOnOneLine(whyPool(await pool.read())), patiently)
+    .toMatch(/replaced 2 times, last at \S+ in pod \S+, because break_context ended with a dead CUDA context/);
+  expect(await pool.condition()).toMatchObject({ status: 'True' });
+  expect((await pool.read()).status).not.toMatchObject({ releaseHealth: { state: 'Failing' } });
+});
 
 describe.each(['prefork', 'TypeScript'] as const)('a %s worker pool with GPUs', (runtime) => {
   test('finds the GPU driver in the directory where GKE installs it, and reports GPU utilization for the pool and for a Workflow step', async () => {

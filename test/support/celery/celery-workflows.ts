@@ -252,6 +252,11 @@ export class CeleryWorkflows {
     return { driver, configure, ended, endedWithin: (ms) => withTimeout(ms, ended, describeTimeout) };
   }
 
+  /** Does what the operator does when a pod's first worker has ended and the next one has registered. */
+  requeueFromFirstWorker(podUid: string): Promise<number> {
+    return this.#broker.retire(podUid, 'Died', 1);
+  }
+
   /** The calls that tasks of `semantics.py` and `recording.py` recorded, in order. */
   async callsOf<Call>(run: string): Promise<readonly Call[]> {
     const texts = await this.redis.lrange(`test:calls:${run}`, 0, -1);

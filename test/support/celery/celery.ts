@@ -60,7 +60,7 @@ export type CeleryOptions = {
   readonly requirements?: readonly string[];
   /** For example `NEWEST_PYTHON`. Default: the version that the release needs, or else the default of `pythonWith`. */
   readonly pythonVersion?: string;
-  /** An interpreter that already has Celery, for a worker. It replaces the three options above. */
+  /** An interpreter that already has Celery. It replaces the three options above. */
   readonly python?: string;
   /**
    * The `.py` file whose `app` is the Celery application. It reads the URLs of broker and result store from the
@@ -145,7 +145,7 @@ export type PythonOptions = CeleryOptions & {
 
 /** Runs Python with `app` imported from the application's file. Returns the printed output. */
 export async function runPython(options: PythonOptions, source: string): Promise<string> {
-  const python = await celeryPython(options);
+  const python = options.python ?? (await celeryPython(options));
   const start = `from ${moduleOf(options)} import app`;
   const running = promisify(execFile)(python, ['-c', `${start}\n${source}`], {
     cwd: dirname(options.app),

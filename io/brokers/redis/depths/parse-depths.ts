@@ -6,6 +6,7 @@ import { refusalReport } from '#core/execution/refused-write.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 import { parseTag } from '../../delivery-tag.ts';
+import { replacementReportSchema } from '#core/resources/worker-pool/replaced-processes.ts';
 
 /** A script's reply in which each record is several consecutive values. */
 export type FlatReply = readonly (string | number)[];
@@ -47,6 +48,7 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
       ...startupOf(more),
       ...refusalOf(more),
       ...clockOf(more),
+      ...('replaced' in more ? defined({ replaced: replacementReportSchema.safeParse(more['replaced']).data }) : {}),
       ...defined({ gpu: parseGpuReport(more['gpu']), command: more['command'] }),
     };
   } catch {

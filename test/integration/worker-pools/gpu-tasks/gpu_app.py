@@ -29,3 +29,12 @@ def describe():
     except OSError:
         device = 'cpu'
     return {'device': device, 'isInherited': is_inherited, 'searchPath': os.environ.get('LD_LIBRARY_PATH')}
+
+
+@app.task(name='break_context')
+def break_context():
+    driver = ctypes.CDLL('libcuda.so.1')
+    driver.cuInit(0)
+    driver.cuDevicePrimaryCtxRetain(ctypes.byref(ctypes.c_void_p()), 0)
+    driver.standInFault(710)
+    raise RuntimeError('device-side assert triggered')
