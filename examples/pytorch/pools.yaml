@@ -19,7 +19,5 @@ spec:
   accelerator: { count: 1, check: Require }
   sharedMemory: 1Gi
   autoscaling: { policy: Adaptive, maxReplicas: 2 }
-  ejection:
-    fatalErrors: [{ type: RuntimeError, message: CUDA error }] # restarts the worker
   env: [{ name: CHECKPOINTS, value: /checkpoints }]
   volumes: [{ name: checkpoints, mountPath: /checkpoints, persistentVolumeClaim: { claimName: checkpoints } }]

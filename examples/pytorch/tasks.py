@@ -99,8 +99,8 @@ def evaluate(self: Task, training: dict) -> dict:
 
 
 @app.task(bind=True)
-def classify(self: Task, texts: list[str]) -> list[str]:
-    return predict(checkpoint_of(self), texts)
+def classify(self: Task, text: str) -> str:
+    return predict(checkpoint_of(self), [text])[0]
 
 
 @torch.no_grad()

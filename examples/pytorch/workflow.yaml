@@ -11,5 +11,5 @@ spec:
         - task: tasks.evaluate
         - map:
             task: tasks.classify
-            batch: 32 # one pass of the model for up to 32 texts
-            over: [I cannot sign in, You billed me too much, The box never came]
+            over: [I cannot sign in, 404, You billed me too much, The box never came]
+            maxFailures: 1 # 404 is no text, and fails alone

@@ -1,6 +1,6 @@
 // `examples/pytorch` with the real PyTorch and model, on a laptop and on real pods. There is no real GPU: the node only
-// offers the resource, and `pytorch/faults.py` raises the CUDA error.
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+// offers the resource, and `pytorch/faults.py` kills the CUDA context of the stand-in driver.
+import { chmodSync, copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { load, loadAll } from 'js-yaml';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
@@ -16,6 +16,7 @@ import { stopFullLevel } from '../../tools/cluster/teardown.ts';
 import { buildUserImage } from '../../tools/cluster/user-image.ts';
 import { installArpeggio } from '../../tools/demo/install.ts';
 import { kubectlFor, type Kubectl } from '../../tools/demo/kubectl.ts';
+import { setDriverState, standInDriver } from '../support/gpus/stand-in-driver.ts';
 import { buildPlugin, pluginOf, type Plugin } from '../support/kubernetes/kubectl-plugin.ts';
 import { pythonWithPyTorch, type PyTorchInstallation } from '../support/python/pytorch.ts';
 import { expectNoBadFinding } from './doctor-findings.ts';
@@ -25,7 +26,7 @@ const manifest = (file: string): string => readFileSync(join(example, file), 'ut
 const [queue, pool] = loadAll(manifest('pools.yaml')) as [object, WorkerPool];
 const folder = mkdtempSync('/tmp/arpeggio-torch-');
 const checkpoints = mkdtempSync('/tmp/arpeggio-checkpoints-');
-const rightResult = [{ accuracy: 1, device: 'cpu' }, ['account', 'billing', 'delivery']];
+const rightResult = [{ accuracy: 1, device: 'cpu' }, ['account', null, 'billing', 'delivery']];
 const patiently = { timeout: 300_000, interval: 500 };
 let pytorch: PyTorchInstallation;
 let kubectl: Kubectl;
@@ -142,6 +143,8 @@ describe('the PyTorch example on real pods', () => {
     for (const image of images) await cluster.loadImage(image);
     await installArpeggio(cluster, kubectl, { namespaces: ['default'], operator: images[0]! });
     chmodSync(checkpoints, 0o777);
+    copyFileSync(join(await standInDriver(), 'lib64/libcuda.so.1'), join(checkpoints, 'libcuda.so.1'));
+    setDriverState(join(checkpoints, 'driver-state'), {});
     await provideVolume('checkpoints', checkpoints);
     await provideVolume('pytorch', pytorch.folder);
     const files = [
@@ -206,17 +209,22 @@ describe('the PyTorch example on real pods', () => {
     expect((await plugin('tasks', '--state', 'requeued')).stdout).toContain('Interrupted');
   });
 
-  test('a pod with a CUDA error restarts its worker, and the Workflow succeeds', async () => {
-    await applyPool(two);
-    const [broken = '', healthy = ''] = Object.keys(await untilReady(2));
-    writeFileSync(join(checkpoints, `broken-${broken}`), '');
-    await start('broken-pod');
-    await expectRightEnd('broken-pod');
-    await expect.poll(readyPods, patiently).toEqual({ [broken]: 1, [healthy]: 0 });
-    expect(await statusOf('workerpools/tickets')).toMatchObject({ ejections: [{ pod: broken, node: 'gpu' }] });
+  test('an item that kills the CUDA context fails alone, and no container restarts', async () => {
+    const pods = await untilReady(1);
+    writeFileSync(join(checkpoints, 'asserts'), '');
+    await start('bad-item');
+    await expectRightEnd('bad-item');
+    rmSync(join(checkpoints, 'asserts'));
+    // The TaskQueue retries the item three times.
+    await expect
+      .poll(async () => (await plugin('why', 'pool/tickets')).stdout, patiently)
+      .toMatch(/replaced 4 times, .* because tasks.classify ended with a dead CUDA context/);
+    expect(await readyPods()).toEqual(pods);
+    await expectNoBadFinding(cluster, 'default');
   });
 
   test('a rollout whose model cannot load stops at the first pod and names the error, and a Workflow runs on the old pods only with `waitForRelease: Preferred`', async () => {
+    await applyPool(two);
     const before = await untilReady(2);
     await applyPool({ ...two, env: [...(pool.spec.env ?? []), { name: 'MODEL', value: '/models/missing' }] });
     const failure = { reason: 'StartupFailed', message: expect.stringContaining('/models/missing') as string };
