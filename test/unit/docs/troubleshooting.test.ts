@@ -11,8 +11,8 @@ const read = (page: string): string =>
   readFileSync(new URL(`../../../docs/look-up/troubleshooting-${page}.md`, import.meta.url), 'utf8');
 
 /** The first cells of the table below a heading. A row that says nothing about its reason does not count. */
-function reasonsBelow(page: string, title: string): string[] {
-  const [, part = ''] = read(page).split(`\n## ${title}\n`);
+function reasonsBelow(text: string, heading: string): string[] {
+  const [, part = ''] = text.split(`\n${heading}\n`);
   const table = part.slice(part.indexOf('\n|')).split(/\n\n/)[0] ?? '';
   return [...table.matchAll(/^\| `(\w+)` \| [^|]+ \|$/gm)].map(([, word]) => word ?? '');
 }
@@ -35,10 +35,17 @@ describe('the troubleshooting pages', () => {
     ['pools', 'Condition `Ready`', reasons.workerPoolReadyReasons],
     ['pools', 'Condition `ScalingLimited`', reasons.scalingLimitedReasons],
     ['pools', 'Condition `PodsSchedulable`', reasons.podsSchedulableReasons],
-    ['pools', 'Why a pool has this many pods', reasons.scalingDecisionReasons],
     ['settings', 'Condition `SettingsSafe`', reasons.settingsSafeReasons],
   ])('list exactly the reasons that the code defines, on the page "%s" under "%s"', (page, title, table) => {
-    expect(reasonsBelow(page, title).toSorted()).toEqual(Object.keys(table).toSorted());
+    expect(reasonsBelow(read(page), `## ${title}`).toSorted()).toEqual(Object.keys(table).toSorted());
+  });
+
+  test('link to a table in the reference with exactly the reasons of a scaling decision', () => {
+    const reference = readFileSync(new URL('../../../docs/look-up/reference.md', import.meta.url), 'utf8');
+    expect(read('pools')).toContain('(reference.md#workerpool-statuslastdecision)');
+    expect(reasonsBelow(reference, '### WorkerPool, status.lastDecision').toSorted()).toEqual(
+      Object.keys(reasons.scalingDecisionReasons).toSorted(),
+    );
   });
 
   test.each([...workerLostExceptions])('explain the exception %s, with which a worker reports a lost task', (name) => {
