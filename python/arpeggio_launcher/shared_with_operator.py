@@ -3434,6 +3434,7 @@ save(trial)
 end
 function operations.review()
 allowBoundedWrites(key)
+redis.call('HDEL', key, 'pool')
 local fields = redis.call('HGETALL', key)
 if not pool.isJudged and #fields == 0 then return redis.call('DEL', recordKey) end
 redis.call('SET', recordKey, ARGV[4], 'PX', RETENTION_MS)

@@ -141,6 +141,8 @@ end
 -- Stores a `PoolReleaseRecord`, and applies it to the trials.
 function operations.review()
   allowBoundedWrites(key)
+  -- Format 10 has its record among the trials.
+  redis.call('HDEL', key, 'pool')
   local fields = redis.call('HGETALL', key)
   if not pool.isJudged and #fields == 0 then return redis.call('DEL', recordKey) end
   redis.call('SET', recordKey, ARGV[4], 'PX', RETENTION_MS)
