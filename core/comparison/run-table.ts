@@ -7,7 +7,7 @@ import { parsedResultOf } from '#core/resources/workflow/exact-result.ts';
 import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import { pluralize } from '#core/why/why.ts';
 import { needsEditRole } from '#core/resources/sealing/sealed-run.ts';
-import { buildValueTable, numberOfCell, type ComparedValues, type ValueTable } from './value-table.ts';
+import { buildValueTable, exactNumberOf, numberOfCell, type ComparedValues, type ValueTable } from './value-table.ts';
 
 export const maxComparedRuns = 2_000;
 
@@ -91,7 +91,7 @@ export interface Plot {
   readonly points: readonly PlotPoint[];
   readonly lowest: string;
   readonly highest: string;
-  /** The cell of the latest run, also if it has no point. */
+  /** The cell of the latest run, also if it has no point. If it is empty, why. */
   readonly latest: string;
 }
 
@@ -100,22 +100,37 @@ export function plotOf({ columns, rows }: RunTable, name: string): Plot {
   const column = columns.findIndex((each) => each.name === name && each.isNumeric);
   const timeColumn = columns[1]?.name === timeColumns[1].name ? 1 : 0;
   const all = rows
-    .map(({ label, cells }) => ({ run: label, time: cells[timeColumn] || (cells[0] ?? ''), text: cells[column] ?? '' }))
+    .map(({ label, state, cells }) => ({
+      run: label,
+      state,
+      time: cells[timeColumn] || (cells[0] ?? ''),
+      text: cells[column] ?? '',
+    }))
     .map((point) => ({ ...point, atMs: msOf(point.time) }))
     .filter(({ atMs }) => Number.isFinite(atMs))
     .toReversed()
     .sort((one, other) => one.atMs - other.atMs);
   const found = all.filter(({ text }) => Number.isFinite(numberOfCell(text)));
   const xs = fractionsOf(found.map(({ atMs }) => atMs));
-  const ys = fractionsOf(found.map(({ text }) => Number(text)));
+  const ys = fractionsOf(offsetsOf(found.map(({ text }) => exactNumberOf(text))));
   const points = found.map((point, at) => ({ ...point, x: xs[at] ?? 0, y: ys[at] ?? 0 }));
-  const byValue = points.toSorted((one, other) => one.y - other.y);
+  const byValue = points.toSorted((one, other) => one.y - other.y || Number(one.text) - Number(other.text));
   return {
     points,
     lowest: byValue[0]?.text ?? '',
     highest: byValue.at(-1)?.text ?? '',
-    latest: all.at(-1)?.text ?? '',
+    latest: latestTextOf(all.at(-1) ?? { text: '', state: 'Succeeded' }),
   };
+}
+
+function latestTextOf({ text, state }: Record<'text' | 'state', string>): string {
+  return text || (state === 'Succeeded' ? 'not known' : `none (${state})`);
+}
+
+/** Subtracts the first large integer from all numbers, so that their differences survive the conversion to floats. */
+function offsetsOf(numbers: readonly (number | bigint)[]): readonly number[] {
+  const origin = numbers.find((number) => typeof number === 'bigint') ?? 0n;
+  return numbers.map((number) => (typeof number === 'bigint' ? Number(number - origin) : number - Number(origin)));
 }
 
 /** Equal numbers go to the middle. */

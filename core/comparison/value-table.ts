@@ -4,6 +4,7 @@ import { isRawNumber } from '#core/base/json-text.ts';
 import { shorten } from '#core/base/truncate.ts';
 import { urlKey } from '#core/celery/values/large-value.ts';
 import { isOmitted } from '#core/celery/values/preview.ts';
+import { isIntegerText } from '#core/resources/workflow/marked-numbers.ts';
 import { pluralize } from '#core/why/why.ts';
 
 export interface ValueColumn {
@@ -41,8 +42,10 @@ export interface ValueOrder {
   readonly isDescending: boolean;
 }
 
-const maxColumnsOfSide = 24;
-const maxFieldsOfValue = 200;
+const maxColumnsOfSide = 200;
+/** A table with many rows gets fewer columns, so that it fits into one response: 24 for 20,000 rows. */
+const maxCellsOfSide = 480_000;
+const maxFieldsOfValue = 250;
 const maxDepth = 4;
 const maxCellLength = 80;
 const maxNameLength = 100;
@@ -68,8 +71,8 @@ export function buildValueTable(entries: readonly ComparedValues[], inputName: s
     return { name, side, isNumeric, key };
   };
   const columns = [
-    ...shownKeysOf(inputKeys).map((key) => column('Input', key, inputName)),
-    ...shownKeysOf(resultKeys).map((key) => column('Result', key, 'result')),
+    ...shownKeysOf(inputKeys, entries.length).map((key) => column('Input', key, inputName)),
+    ...shownKeysOf(resultKeys, entries.length).map((key) => column('Result', key, 'result')),
   ];
   return {
     columns: columns.map(({ name, side, isNumeric }) => ({ name, side, isNumeric })),
@@ -83,10 +86,10 @@ export function buildValueTable(entries: readonly ComparedValues[], inputName: s
 }
 
 /** Of too many fields, the most deeply nested are left out, so that details do not displace a result's main metric. */
-function shownKeysOf(keys: readonly string[]): readonly string[] {
+function shownKeysOf(keys: readonly string[], rowCount: number): readonly string[] {
   const byDepth = keys.map((key) => ({ key, depth: key.split('.').length }));
   byDepth.sort((one, other) => one.depth - other.depth);
-  const shown = new Set(byDepth.slice(0, maxColumnsOfSide).map(({ key }) => key));
+  const shown = new Set(byDepth.slice(0, Math.min(maxColumnsOfSide, maxCellsOfSide / rowCount)).map(({ key }) => key));
   return keys.filter((key) => shown.has(key));
 }
 
@@ -105,6 +108,15 @@ function isNumberText(text: string): boolean {
 /** NaN for a cell that shows no number. */
 export function numberOfCell(text: string): number {
   return isNumberText(text) ? Number(text) : NaN;
+}
+
+/** A long integer becomes a bigint, because a float would round it beyond 2^53. */
+export function exactNumberOf(text: string): number | bigint {
+  return text.length > 15 && isIntegerText(text) ? BigInt(text) : Number(text);
+}
+
+function compareKeys<Key extends number | bigint | string>(one: Key, other: Key): number {
+  return Number(one > other) - Number(one < other);
 }
 
 /** The value of each small field, by its keys. A value without fields has the empty key. */
@@ -151,7 +163,7 @@ export function sortValueRows(
   const isNumeric = columns[column]?.isNumeric === true;
   const cell = ({ cells }: ValueRow): string => cells[column] ?? '';
   const isKnown = (row: ValueRow): boolean => (isNumeric ? !Number.isNaN(numberOfCell(cell(row))) : cell(row) !== '');
-  const keyed = rows.filter(isKnown).map((row) => ({ row, key: isNumeric ? Number(cell(row)) : cell(row) }));
-  keyed.sort((one, other) => (one.key === other.key ? 0 : one.key < other.key === isDescending ? 1 : -1));
+  const keyed = rows.filter(isKnown).map((row) => ({ row, key: isNumeric ? exactNumberOf(cell(row)) : cell(row) }));
+  keyed.sort((one, other) => compareKeys(one.key, other.key) * (isDescending ? -1 : 1));
   return [...keyed.map(({ row }) => row), ...rows.filter((row) => !isKnown(row))];
 }

@@ -156,10 +156,17 @@ function plotLines(name: string, { points, lowest, highest }: Plot): readonly st
  */
 function showValueTable(call: Invocation, table: RunTable, labelTitle: string, none: string): number {
   const rows = table.rows.length === 0 ? [] : sortedRows(call, table);
+  const values = table.columns.map(({ name }, at) => ({
+    title: plainLine(name),
+    of: ({ cells }: ValueRow) => cells[at],
+  }));
+  // A terminal cuts the end of a line, so there the sorted column comes first.
+  const first = call.terminal.isLive ? table.columns.findIndex(({ name }) => name === textOption(call, 'sort')) : -1;
   const columns: readonly Column<ValueRow>[] = [
     { title: labelTitle, of: ({ label }) => label },
     { title: 'STATE', of: ({ state }) => state },
-    ...table.columns.map(({ name }, at) => ({ title: plainLine(name), of: ({ cells }: ValueRow) => cells[at] })),
+    ...values.filter((_, at) => at === first),
+    ...values.filter((_, at) => at !== first),
   ];
   const omitted = `${table.omittedColumns} further fields are not shown, because the table has too many`;
   const cuts = [...(table.omittedColumns > 0 ? [omitted] : []), ...table.gaps];

@@ -53,3 +53,17 @@ test('a plot places the runs of a backfill at their scheduled times', () => {
   expect(points.map(({ text, x }) => `${text} at ${x}`)).toEqual(['1 at 0', '2 at 0.25', '5 at 1']);
   expect(latest).toBe('5');
 });
+
+test('a plot keeps the differences between integers beyond 2^53', () => {
+  const runs = ['000', '100', '050'].map((end) => ({ result: 0, resultJson: `1700000000000000${end}` }));
+  const { points, lowest, highest } = plotOf(tableOf(...runs), 'result');
+  expect(points.map(({ y }) => y)).toEqual([0, 1, 0.5]);
+  expect([lowest, highest]).toEqual(['1700000000000000000', '1700000000000000100']);
+});
+
+test.each([
+  { state: 'Failed', latest: 'none (Failed)' },
+  { state: 'Succeeded', latest: 'not known' },
+])('a plot gives "$latest" as the latest value if the last run has $state without a result', ({ state, latest }) => {
+  expect(plotOf(tableOf({ result: 1 }, { state }), 'result').latest).toBe(latest);
+});

@@ -41,12 +41,12 @@ test.each([
 );
 
 test("the table that compares a map's results counts the fields that it omits when there are too many", () => {
-  const wide = JSON.stringify(Object.fromEntries(Array.from({ length: 30 }, (_, at) => [`f${at}`, at])));
-  expect(tableOf(['1', wide])).toMatchObject({ omittedColumns: 6, columns: { length: 25 } });
+  const wide = JSON.stringify(Object.fromEntries(Array.from({ length: 206 }, (_, at) => [`f${at}`, at])));
+  expect(tableOf(['1', wide])).toMatchObject({ omittedColumns: 6, columns: { length: 201 } });
 });
 
 test("the table that compares a map's results omits nested fields before top-level fields when there are too many", () => {
-  const folds = Object.fromEntries(Array.from({ length: 30 }, (_, at) => [`f${at}`, at]));
+  const folds = Object.fromEntries(Array.from({ length: 206 }, (_, at) => [`f${at}`, at]));
   const { columns, omittedColumns } = tableOf(['1', JSON.stringify({ folds, accuracy: 0.9 })]);
   expect([columns[1]?.name, columns.at(-1)?.name, omittedColumns]).toEqual(['folds.f0', 'accuracy', 7]);
 });
@@ -72,4 +72,20 @@ test.each([
 ])("the table that compares a map's results sorts $results by number only if some are numbers", ({ results, want }) => {
   const table = tableOf(...results.map((result) => ['0', result] as const));
   expect(sortValueRows(table, { column: 1, isDescending: true }).map(({ cells }) => cells[1])).toEqual(want);
+});
+
+test("the table that compares a map's results can be sorted by the 25th field of a result", () => {
+  const resultOf = (last: number) =>
+    JSON.stringify(Object.fromEntries(Array.from({ length: 25 }, (_, at) => [`f${at + 1}`, at === 24 ? last : 0])));
+  const table = tableOf(['0', resultOf(1)], ['1', resultOf(2)]);
+  const column = table.columns.findIndex(({ name }) => name === 'f25');
+  expect(sortValueRows(table, { column, isDescending: true }).map(({ label }) => label)).toEqual(['1', '0']);
+});
+
+test("the table that compares a map's results sorts integers beyond 2^53 exactly, also among floats", () => {
+  const sorted = ['1e19', '1700000000000000090', '1700000000000000050', '1700000000000000001', '1.7e18', '0.5'];
+  const table = tableOf(...[4, 3, 1, 5, 2, 0].map((at) => ['0', sorted[at] ?? ''] as const));
+  const cells = sortValueRows(table, { column: 1, isDescending: true }).map((row) => row.cells[1]);
+  expect(cells.slice(1, 4)).toEqual(sorted.slice(1, 4));
+  expect(cells.map(Number)).toEqual(sorted.map(Number));
 });
