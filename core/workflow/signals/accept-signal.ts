@@ -132,7 +132,7 @@ function problemOfText({ type, enum: choices }: WaitStep, text: JsonText): strin
     const value = markedNumberText(parsed) === undefined ? parsed : {};
     return type === undefined ? undefined : problemOfValue({ type, ...defined({ enum: choices }) }, value);
   } catch {
-    return 'is not valid JSON';
+    return 'is not valid JSON; correct it, or write it as a JSON string to send it as text';
   }
 }
 

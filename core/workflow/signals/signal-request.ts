@@ -15,7 +15,7 @@ export type SignalContent = Omit<ParsedSignal, 'workflow' | 'uid'>;
 
 export function signalRequestOf(plan: Plan, content: SignalContent, sender: SignalSender): SignalRequest {
   const { signal: name, text, fail: failure, note, item, pass } = content;
-  const value = text === undefined ? content.value : valueOfTyped(text, waitNamed(plan, name));
+  const value = text === undefined ? content.value : valueOfTyped(text, waitNamed(plan, name)?.type);
   return { name, ...sender, ...defined({ value, failure, note, item, pass }) };
 }
 
@@ -29,11 +29,14 @@ function waitNamed(plan: Plan, signal: string): WaitStep | undefined {
   return plan.steps.find((step): step is WaitStep => step.kind === 'Wait' && step.signal === signal);
 }
 
-/** Text that is not JSON stays text, so that `approve` needs no quotes. Numbers are read as in a parameter. */
-function valueOfTyped(text: string, step: WaitStep | undefined): JsonText {
-  const type = step?.type;
+/**
+ * Text that is not JSON stays text, so that `approve` needs no quotes. Numbers are read as in a parameter. A malformed
+ * object, list or quoted string is returned as it is, so that the signal is refused.
+ */
+export function valueOfTyped(text: string, type: WaitStep['type']): JsonText {
   // Without a type, `+4930123` is more likely a phone number.
   const json = type !== undefined && isOfType(type, 'number') ? asJsonNumber(text) : text;
   const parsed = type === 'string' ? undefined : jsonIn(json, parseJson);
+  if (parsed === undefined && type === undefined && /^\s*[[{"]/.test(text)) return text as JsonText;
   return stringifyUnmarked(parsed === undefined ? text : parsed);
 }
