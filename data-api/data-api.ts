@@ -36,6 +36,7 @@ import { WorkflowTasks } from './contents/workflow-tasks.ts';
 import { openApiServer } from './serving/server.ts';
 import { routerFor } from './serving/router.ts';
 import { attemptResources } from './tasks/attempt-resources.ts';
+import { RunLookups } from './tasks/run-lookups.ts';
 import { QueuedTasks } from './waiting/queued-tasks.ts';
 import { CacheEntries } from './contents/cache-entries.ts';
 import { SealRequests } from './contents/seal-requests.ts';
@@ -101,9 +102,11 @@ function servedResources(
   const tasks = [new DeadLetters(contents), new QueuedTasks(client, contents), new TaskResults(contents)];
   const runs = new RunGateway(gateway, history, canvasRuns, sealKeys);
   const withStarts = withRecordedStarts.bind(undefined, client);
+  const listed = new ListedWorkflows(client, canvasRuns);
   const ofRuns = [
-    new WorkflowTasks({ gateway, runs, workflows: new ListedWorkflows(client, canvasRuns), withStarts }),
+    new WorkflowTasks({ gateway, runs, workflows: listed, withStarts }),
     new WorkflowProgresses(gateway, runs),
+    new RunLookups({ ...history, canvasRuns, runs, listed, workflows }),
     new MapResults(gateway, runs),
     new PastWorkflows(history),
     new CanvasRuns(canvasRuns),

@@ -15,6 +15,7 @@ export const userRoles: readonly (readonly [role: string, resource: string, verb
   ['view', 'taskworkers', 'get list'],
   ['view', 'pooltrends', 'get'],
   ['view', 'queuetrends', 'get'],
+  ['view', 'runlookups', 'get'],
   ['view', 'workflowprogresses', 'get'],
   ['view', 'leases', 'get list'],
   ['view', 'tasklogs', 'get list'],

@@ -1,7 +1,12 @@
 // Serves the TaskAttempt resource of the data API (`kubectl get taskattempts`): the running, scheduled and ended
 // attempts of all tasks, whoever sent them, merged from all Redis servers into one sorted, paginated list.
 import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
-import { attemptName, latestAttemptsOf, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import {
+  attemptName,
+  latestAttemptsOf,
+  runIdOfAttempt,
+  type EndedAttempt,
+} from '#core/attempts/aggregate/recorded-attempt.ts';
 import {
   attemptSortKeyOf,
   showEndedAttempt,
@@ -83,16 +88,11 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   }
 
   async get({ namespace, name }: ObjectRef): Promise<TaskAttempt | undefined> {
-    const found: TaskAttempt[] = [];
-    const visited = await this.#records.visit({ namespace }, async (location) => {
-      found.push(...(await findIn(location, name)));
-      return undefined;
-    });
+    const { attempt: recorded, visited } = await findAttempt(this.#records, { namespace, name });
     const isWanted = ({ metadata, taskId }: TaskAttempt): boolean => metadata.name === name || taskId === name;
     const attempt =
-      inOrder(found)[0]?.item ??
-      (await this.#scheduled(namespace, [], { hasQueue: () => true, isWanted, maxMatches: 1 }))[0];
-    const run48 = decodeTaskId(attempt?.taskId ?? '')?.run48;
+      recorded?.shown ?? (await this.#scheduled(namespace, [], { hasQueue: () => true, isWanted, maxMatches: 1 }))[0];
+    const run48 = recorded?.run48 ?? decodeTaskId(attempt?.taskId ?? '')?.run48;
     const workflow = run48 && (await this.#contents.workflows.nameOfRun(namespace, run48));
     return foundOrUnavailable(attempt && { ...attempt, ...defined({ workflow }) }, visited);
   }
@@ -135,12 +135,29 @@ export class TaskAttempts implements ServedResource<TaskAttempt> {
   }
 }
 
-/** Finds the attempts with this name, or the latest ones of the task with this id. */
-async function findIn({ kept, namespace }: RecordLocation, name: string): Promise<readonly TaskAttempt[]> {
+interface FoundAttempt {
+  readonly shown: TaskAttempt;
+  readonly run48: string | undefined;
+}
+
+/** Finds the running or ended attempt with this name, or the latest one of the task with this id. */
+export async function findAttempt(records: AttemptGateway, { namespace, name }: ObjectRef) {
+  const found: FoundAttempt[] = [];
+  const visited = await records.visit({ namespace }, async (location) => {
+    found.push(...(await findIn(location, name)));
+    return undefined;
+  });
+  const first = inOrder(found.map(({ shown }) => shown))[0]?.item;
+  return { attempt: found.find(({ shown }) => shown === first), visited };
+}
+
+async function findIn({ kept, namespace }: RecordLocation, name: string): Promise<readonly FoundAttempt[]> {
   const isWanted = (each: Pick<EndedAttempt, 'id' | 'retries' | 'beganAtMs'>): boolean =>
     each.id === name || attemptName(each) === name;
   const running = [...(await kept.read('workers')).values()].flatMap(({ at, running: own }) =>
-    own.filter(isWanted).map((each) => showRunningAttempt(each, at, namespace, Date.now())),
+    own
+      .filter(isWanted)
+      .map((each) => ({ shown: showRunningAttempt(each, at, namespace, Date.now()), run48: runIdOfAttempt(each) })),
   );
   if (running.length > 0) return running;
   const beganAtMs = /\.\d+\.(\d+)$/.exec(name)?.[1];
@@ -151,7 +168,8 @@ async function findIn({ kept, namespace }: RecordLocation, name: string): Promis
   if (ended === undefined) return [];
   const traceback = await findTraceback(kept, ended);
   const tracebackOf = traceback?.id === ended.id ? undefined : traceback?.id;
-  return [{ ...showEndedAttempt(ended, namespace), ...defined({ traceback: traceback?.text, tracebackOf }) }];
+  const shown = { ...showEndedAttempt(ended, namespace), ...defined({ traceback: traceback?.text, tracebackOf }) };
+  return [{ shown, run48: runIdOfAttempt(ended) }];
 }
 
 function inOrder(items: readonly TaskAttempt[]): readonly { readonly item: TaskAttempt; readonly order: string }[] {

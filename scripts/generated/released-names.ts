@@ -22,6 +22,7 @@ import { taskResultSchema } from '#core/resources/queue-contents/task-result.ts'
 import { poolTrendSchema, queueTrendSchema } from '#core/resources/queue-contents/trend.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import { taskWorkerSchema } from '#core/resources/queue-contents/task-worker.ts';
+import { runLookupSchema } from '#core/resources/queue-contents/run-lookup.ts';
 import { workflowProgressSchema } from '#core/resources/queue-contents/workflow-progress.ts';
 import { workflowTaskSchema } from '#core/resources/queue-contents/workflow-task.ts';
 import { buildCliProgram } from '#cli/program.ts';
@@ -81,6 +82,7 @@ function dataApiFields(): readonly string[] {
     TaskResult: taskResultSchema,
     TaskSummary: taskSummarySchema,
     TaskWorker: taskWorkerSchema,
+    RunLookup: runLookupSchema,
     WorkflowProgress: workflowProgressSchema,
     WorkflowTask: workflowTaskSchema,
   };

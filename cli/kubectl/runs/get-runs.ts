@@ -20,7 +20,7 @@ import { findWorkflow, listRuns } from '../find-objects.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { outputFormatOf, printObjects } from '../print-objects.ts';
 import { type Column } from '../table.ts';
-import { findJob, printJob, type Job } from '../tasks/show-job.ts';
+import { findJobOrRun, printJob, type Job } from '../tasks/show-job.ts';
 import { isPastRun, pastRunOf, pastWorkflows, type PastRun } from './find-past-run.ts';
 import { printPastRun } from './past-run.ts';
 import { dataResources, readRunDetails } from './read-run.ts';
@@ -84,14 +84,19 @@ async function findRunOrJob(call: Invocation, name: string): Promise<ShownRun> {
     return await findWorkflow(call, name).catch(pastRunOf);
   } catch (error) {
     if (!(error instanceof Unusable) || name === '@latest') throw error;
-    const { job, unknown } = await findJob(call, name);
+    const { job, run, unknown } = await findJobOrRun(call, name);
     if (job !== undefined) return job;
-    const task = await lookUpOneTask(call, name, {});
-    if (typeof task === 'object')
-      throw new Unusable(`${plainLine(task.sentence)}; ${unknown ?? 'it belongs to no run or job, so it has no tree'}`);
-    const doubt = unknown ?? (task === taskNotFoundText ? undefined : task);
-    throw doubt === undefined ? error : new Unusable(`${errorText(error)}; ${doubt}`);
+    if (run !== undefined) return findWorkflow(call, run).catch(pastRunOf);
+    throw await missingTreeError(call, name, error, unknown);
   }
+}
+
+async function missingTreeError(call: Invocation, name: string, error: Unusable, unknown?: string): Promise<Unusable> {
+  const task = await lookUpOneTask(call, name, {});
+  if (typeof task === 'object')
+    return new Unusable(`${plainLine(task.sentence)}; ${unknown ?? 'it belongs to no run or job, so it has no tree'}`);
+  const doubt = unknown ?? (task === taskNotFoundText ? undefined : task);
+  return doubt === undefined ? error : new Unusable(`${errorText(error)}; ${doubt}`);
 }
 
 /** Maximum number of CanvasRuns in the table. There may be thousands per minute. */

@@ -19,6 +19,7 @@ export const dataResources = {
   workflowTasks: { group: dataApiGroup, version: dataApiVersion, plural: 'workflowtasks', kind: 'WorkflowTask' },
   taskResults: { group: dataApiGroup, version: dataApiVersion, plural: 'taskresults', kind: 'TaskResult' },
   celeryJobs: { group: dataApiGroup, version: dataApiVersion, plural: 'celeryjobs', kind: 'CeleryJob' },
+  runLookups: { group: dataApiGroup, version: dataApiVersion, plural: 'runlookups', kind: 'RunLookup' },
   mapResults: { group: dataApiGroup, version: dataApiVersion, plural: 'mapresults', kind: 'MapResult' },
   taskLogs: { group: dataApiGroup, version: dataApiVersion, plural: 'tasklogs', kind: 'TaskLog' },
   deadLetters: { group: dataApiGroup, version: dataApiVersion, plural: 'deadletters', kind: 'DeadLetter' },

@@ -4,8 +4,10 @@ import type { CeleryJob } from '#core/attempts/jobs/show-job.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { JobElement } from '#core/resources/queue-contents/celery-job.ts';
+import type { RunLookupFields } from '#core/resources/queue-contents/run-lookup.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
+import type { Resource } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { formatCommandError } from '../format-error.ts';
 import type { Invocation } from '../invocation.ts';
@@ -15,26 +17,46 @@ import { renderRunTree } from '../runs/run-tree.ts';
 
 export type Job = CeleryJob & KubeObject;
 
-/** `job` is absent if the id belongs to none. `unknown` is set if the data API could not tell, and says why. */
-export async function findJob(
+/**
+ * Finds the job that an id belongs to, or else the name of its run. `unknown` is set if the data API could not tell, and
+ * says why.
+ */
+export async function findJobOrRun(
+  call: Invocation,
+  id: string,
+): Promise<{
+  readonly job?: Job | undefined;
+  readonly run?: string | undefined;
+  readonly unknown?: string | undefined;
+}> {
+  const { object: job, unknown } = await lookUp(call, dataResources.celeryJobs, id);
+  if (job !== undefined) return { job: job as Job };
+  const ofRun = await lookUp(call, dataResources.runLookups, id);
+  const { run } = (ofRun.object ?? {}) as Partial<RunLookupFields>;
+  return run === undefined ? { unknown: unknown ?? ofRun.unknown } : { run };
+}
+
+async function lookUp(
   { cluster: { client, namespace } }: Invocation,
+  resource: Resource,
   name: string,
-): Promise<{ readonly job?: Job | undefined; readonly unknown?: string | undefined }> {
+): Promise<{ readonly object?: KubeObject | undefined; readonly unknown?: string | undefined }> {
   try {
-    return { job: await readObject<Job>(client, dataResources.celeryJobs, { namespace, name }) };
+    return { object: await readObject<KubeObject>(client, resource, { namespace, name }) };
   } catch (error) {
     if (!isKubeError(error) || error.status === undefined) throw error;
-    // A role may not include jobs, and the command works without them.
+    // A role may not include the resource, and the command works without it.
     return isKubeError(error, 'Forbidden') ? {} : { unknown: formatCommandError(error) };
   }
 }
 
-/** Prints the job of a task below the task's own details, if it belongs to one. */
+/** Prints the job or the run of a task below the task's own details, if it belongs to one. */
 export async function printJobOf(
   call: Invocation,
   { taskId, workflow }: { taskId: string; workflow?: string },
 ): Promise<void> {
-  const { job } = workflow === undefined ? await findJob(call, taskId) : {};
+  const { job, run } = workflow === undefined ? await findJobOrRun(call, taskId) : {};
+  if (run !== undefined) call.terminal.out(`Workflow: ${plainLine(run)}\n`);
   if (job === undefined) return;
   call.terminal.out('\n');
   printJob(call, job);

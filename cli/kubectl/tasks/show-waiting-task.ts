@@ -1,6 +1,7 @@
 // The part of `kubectl arpeggio tasks show ID` for a task that has no recorded attempt, or that waits for another one.
 // Prints its position in the queue or its stored result, and the job that it belongs to.
 import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import {
   aheadText,
@@ -20,7 +21,7 @@ import { pluginExitCodes } from '../plugin-exit-codes.ts';
 import { printObjects } from '../print-objects.ts';
 import { dataResources } from '../runs/read-run.ts';
 import { findWaitingTask, type WaitingTask } from './find-waiting.ts';
-import { findJob, printJob, printJobOf, type Job } from './show-job.ts';
+import { findJobOrRun, printJob, printJobOf, type Job } from './show-job.ts';
 import { taskViews } from './task-views.ts';
 
 type Details = Readonly<Record<string, string | undefined>>;
@@ -39,8 +40,10 @@ export async function showTaskWithoutAttempt(call: Invocation, id: string, unava
     return pluginExitCodes.Succeeded;
   }
   if (unavailable !== undefined) throw waiting === undefined ? unavailable : new Unusable(waiting);
-  const [result, { job, unknown }] = await Promise.all([readTaskResultObject(call, id), findJob(call, id)]);
-  if (result !== undefined) return showStoredResult(call, { id, result, job }, waiting);
+  const [result, { job, run, unknown }] = await Promise.all([readTaskResultObject(call, id), findJobOrRun(call, id)]);
+  if (result !== undefined)
+    return showStoredResult(call, { id, result: { ...result, ...defined({ workflow: run }) }, job }, waiting);
+  if (run !== undefined) throw new Unusable(`no attempt of task ${id} is recorded; it belongs to the run ${run}`);
   if (job === undefined)
     throw new Unusable(
       `no task ${id} is recorded in namespace ${call.cluster.namespace}; ${notFoundText(waiting, unknown)}`,

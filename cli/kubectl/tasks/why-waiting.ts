@@ -17,7 +17,7 @@ import { taskNotFoundText, whyAttempt, whyResult } from '#core/why/queues/why-un
 import { whyWaitingTask, withLongHolder } from '#core/why/queues/why-waiting-task.ts';
 import { stoppingText } from '#core/why/runs/interruptions.ts';
 import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { pluginCommand, shellQuote } from '#core/why/suggested-commands.ts';
 import { isBlockingCause, type ObservedQueue, type WhyContext, type Why } from '#core/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
@@ -31,7 +31,7 @@ import { formatCommandError } from '../format-error.ts';
 import { backlogs, readKeys } from '../fleet/read-keys.ts';
 import { readStopDeadline } from '../runs/stopping-pods.ts';
 import { findWaitingTask, type WaitingTask } from './find-waiting.ts';
-import { findJob } from './show-job.ts';
+import { findJobOrRun, type Job } from './show-job.ts';
 import { notFoundText, readTaskResultObject } from './show-waiting-task.ts';
 import { taskViews } from './task-views.ts';
 
@@ -55,10 +55,25 @@ export async function whyIfTask(call: Invocation, id: string, context: WhyContex
   throw why === taskNotFoundText ? notFound : new Unusable(`${notFound.message}; if ${id} is a task's id, ${why}`);
 }
 
-/** Explains a task and the job that it belongs to. Returns a message if neither is found. */
+/** Explains a task and the job or run that it belongs to. Returns a message if neither is found. */
 async function lookUpTask(call: Invocation, id: string, context: WhyContext): Promise<Why | string> {
-  const [own, { job, unknown }] = await Promise.all([lookUpOneTask(call, id, context), findJob(call, id)]);
+  const [own, { job, run, unknown }] = await Promise.all([lookUpOneTask(call, id, context), findJobOrRun(call, id)]);
+  if (run !== undefined) {
+    const ofRun = {
+      sentence: `the task belongs to the run ${run}`,
+      command: pluginCommand('why', { namespace: call.cluster.namespace, name: run }),
+    };
+    return combineWhys([own, ofRun].filter((why) => typeof why === 'object')) ?? ofRun;
+  }
   if (job === undefined) return own === taskNotFoundText ? notFoundText(undefined, unknown) : own;
+  return whyInJob(call, { id, own, job }, context);
+}
+
+async function whyInJob(
+  call: Invocation,
+  { id, own, job }: { readonly id: string; readonly own: Why | string; readonly job: Job },
+  context: WhyContext,
+): Promise<Why> {
   const { message, causeTaskId = id, elements, gaps } = job;
   const command = `kubectl arpeggio tree ${shellQuote(id)} -n ${call.cluster.namespace}`;
   // The explanation of a queued step says why no worker takes it.

@@ -22,8 +22,9 @@ export interface AttemptPod extends Release {
 
 export interface BegunAttempt {
   readonly id: string;
-  /** As in `AttemptEvent`. Not stored once the attempt has ended. */
+  /** As in `AttemptEvent`. Once the attempt has ended, `packAttemptsWithLinks` stores only its run, as `run48`. */
   readonly stepId?: string | undefined;
+  readonly run48?: string;
   /** As in `AttemptEvent`. Once the attempt has ended, these three are stored only by `packAttemptsWithLinks`. */
   readonly parentId?: string | undefined;
   readonly canvas?: CanvasLinks | undefined;
@@ -104,13 +105,20 @@ export function hasJobLinks({ id, stepId, parentId, canvas }: BegunAttempt): boo
   return (parentId ?? canvas) !== undefined && stepId === undefined && decodeTaskId(id) === undefined;
 }
 
+/** The run that sent the task, by the start of its UID. */
+export function runIdOfAttempt({ id, stepId = id, run48 }: BegunAttempt): string | undefined {
+  return run48 ?? decodeTaskId(stepId)?.run48;
+}
+
 /** `parentId` and `canvas` are indexes into the lists of distinct values, or -1. */
 type LinkRow = readonly [row: number, parentId: number, canvas: number, groupIndex?: number];
 type Links = readonly [rows: readonly LinkRow[], parentIds: readonly string[], canvases: readonly CanvasLinks[]];
+type Runs = readonly (readonly [run48: string, rows: readonly number[]])[];
 
 /**
  * Like `packAttempts`, with the links between the tasks of jobs in a third list, which formats up to 7 lack.
- * The members of a group have equal links, which are stored once.
+ * The members of a group have equal links, which are stored once. A fourth list, which formats up to 10 lack, has the
+ * runs of steps with client ids.
  */
 export function packAttemptsWithLinks(attempts: readonly EndedAttempt[]): string {
   const parentIds = new Map<string, number>();
@@ -123,9 +131,11 @@ export function packAttemptsWithLinks(attempts: readonly EndedAttempt[]): string
     rows.push(groupIndex === undefined ? row : [...row, groupIndex]);
   }
   const packed = packAttempts(attempts);
-  if (rows.length === 0) return packed;
+  const runs = Map.groupBy(attempts.keys(), (at) => decodeTaskId(attempts[at]?.stepId ?? '')?.run48);
+  runs.delete(undefined);
+  if (rows.length === 0 && runs.size === 0) return packed;
   const links = [JSON.stringify(rows), JSON.stringify([...parentIds.keys()]), `[${[...canvases.keys()].join(',')}]`];
-  return `${packed.slice(0, -1)},[${links.join(',')}]]`;
+  return `${packed.slice(0, -1)},[${links.join(',')}]${runs.size === 0 ? '' : `,${JSON.stringify([...runs])}`}]`;
 }
 
 function indexIn(indexes: Map<string, number>, text: string | undefined): number {
@@ -136,7 +146,12 @@ function indexIn(indexes: Map<string, number>, text: string | undefined): number
 /** Inverse of `packAttempts` and `packAttemptsWithLinks`. Returns an empty list for any other text. */
 export function unpackAttempts(text: string | undefined): readonly EndedAttempt[] {
   try {
-    const [sources, rows, links] = jsonIn(text) as readonly [readonly Source[], readonly Row[], Links?];
+    const [sources, rows, links, runs = []] = jsonIn(text) as readonly [
+      readonly Source[],
+      readonly Row[],
+      Links?,
+      Runs?,
+    ];
     const known = sources.map(([task, queue, pod, pool, revision, image]) => {
       return { task, queue, at: { pod, pool, revision, image } };
     });
@@ -173,6 +188,7 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
       },
     );
     if (links !== undefined) addLinks(attempts, links);
+    for (const [run48, own] of runs) for (const at of own) Object.assign(attempts[at] ?? {}, { run48 });
     return attempts;
   } catch {
     return [];

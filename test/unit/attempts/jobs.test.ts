@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import {
   packAttempts,
   packAttemptsWithLinks,
+  runIdOfAttempt,
   unpackAttempts,
   type EndedAttempt,
 } from '#core/attempts/aggregate/recorded-attempt.ts';
@@ -307,4 +308,15 @@ test.each<[string, JobRecord['state'], Omit<StoredOutcome, 'doneAtMs'> & { doneA
   const stored = new Map([['b', { doneAtMs: 2_000, ...outcome }]]);
   expect(idsWithoutOutcome(records)).toEqual(['b']);
   expect(sketchOf(jobOf(records, 'b', 0, { stored }))).toBe(`a:${before} > b:${state}`);
+});
+
+test('the task history keeps the run of a step that has a client id, without changing how the other fields are stored', () => {
+  const stepId = '6d46c8f4-de41-8000-8000-080000000000';
+  const ended = attempts(['plain', 'Succeeded'], ['scan-42', 'Succeeded', { stepId }], [stepId, 'Failed']);
+  const packed = packAttemptsWithLinks(ended);
+  expect(unpackAttempts(packed).map(runIdOfAttempt)).toEqual([undefined, '6d46c8f4de41', '6d46c8f4de41']);
+  expect((JSON.parse(packed) as unknown[]).slice(0, 3)).toEqual([
+    ...(JSON.parse(packAttempts(ended)) as unknown[]),
+    [[], [], []],
+  ]);
 });

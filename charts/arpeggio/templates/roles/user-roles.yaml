@@ -17,7 +17,7 @@ rules:
     resources: [backlogs, canvasruns, pastworkflows, poolcosts, tasksummaries, taskworkers]
     verbs: [get, list]
   - apiGroups: [data.arpeggio.dev]
-    resources: [pooltrends, queuetrends, workflowprogresses]
+    resources: [pooltrends, queuetrends, runlookups, workflowprogresses]
     verbs: [get]
   # The operator's heartbeat, by which the plugin and the dashboard say that status is out of date.
   - apiGroups: [coordination.k8s.io]
