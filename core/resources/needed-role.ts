@@ -29,9 +29,9 @@ export function roleFor(verb: string, resource: string, group = 'arpeggio.dev'):
 
 /**
  * Appends the role that has the missing permission to an error message. Other rejections, such as those of a quota or
- * an admission policy, are returned unchanged, because no role helps against them.
+ * an admission policy, are returned unchanged, because no role helps against them. `isBrief` replaces the wording of RBAC.
  */
-export function withNeededRole(refusal: string): string {
+export function withNeededRole(refusal: string, isBrief = false): string {
   const {
     verb = '',
     resource = '',
@@ -42,5 +42,5 @@ export function withNeededRole(refusal: string): string {
   if (role === undefined) return refusal;
   const where =
     namespace === undefined ? 'in the whole cluster, or specify a single namespace' : `in the namespace ${namespace}`;
-  return `${refusal}; ask an administrator for the role ${role} ${where}`;
+  return `${isBrief ? `Your account may not ${verb} ${resource}` : refusal}; ask an administrator for the role ${role} ${where}`;
 }

@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { Observable, useObservable } from '../connection/observable.ts';
 import { asProblem, describeFailedAction } from '../connection/problem.ts';
+import { reloadAll } from '../connection/use-remote.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { Collapsible } from '../parts/collapsible.tsx';
 import type { Action } from './action.ts';
@@ -22,6 +23,9 @@ export const actionStatus = new Observable({ text: '' });
 
 const STATUS_VISIBLE_MS = 15_000;
 
+/** These actions replace each other, and share one button, so that it keeps the focus. */
+const toggleLabels: ReadonlySet<string> = new Set(['Suspend', 'Pause', 'Resume']);
+
 interface ActionButtonsProps {
   readonly actions: readonly Action[];
   readonly isDisabled?: boolean;
@@ -39,17 +43,22 @@ export function ActionButtons({ actions, isDisabled = false, done }: ActionButto
     const hasSucceeded = await perform(action, () => void run(action));
     guardAgainstSecondClick();
     setBusy(false);
+    reloadAll();
     done?.(hasSucceeded);
   };
   return (
     <div className="actions">
       {actions.map((action) => (
         <button
-          key={action.label}
+          key={toggleLabels.has(action.label) ? 'toggle' : action.label}
           type="button"
-          disabled={isBusy || isDisabled}
+          disabled={isDisabled}
+          // A disabled button would lose the focus.
+          aria-disabled={isBusy || undefined}
           className={action.isDangerous === true ? 'danger' : undefined}
-          onClick={() => void (action.question === undefined ? run(action) : ask(action, run))}
+          // A key that is held down would switch a toggle back and forth.
+          onKeyDown={(event) => event.repeat && event.key === 'Enter' && event.preventDefault()}
+          onClick={() => isBusy || void (action.question === undefined ? run(action) : ask(action, run))}
         >
           {action.label}
         </button>
@@ -179,6 +188,9 @@ interface DialogProps {
 /** A modal dialog. The browser traps the focus inside it, and Escape closes it. */
 export function Dialog({ title, close, children }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
+  // Browsers restore the focus when a dialog is closed, but not when it is removed.
+  const [opener] = useState(document.activeElement as HTMLElement | null);
+  useEffect(() => () => opener?.focus(), [opener]);
   useLayoutEffect(() => {
     dialog.current?.showModal();
     guardAgainstSecondClick();

@@ -4,8 +4,8 @@
 
 /** A little longer than the default double-click time of Windows and macOS. */
 const GUARD_MS = 600;
-/** How far the pointer may slip during a double click. */
-const MAX_SLIP_PIXELS = 16;
+/** How far the pointer may slip during a double click. A finger is lifted in between, and lands less precisely. */
+const MAX_SLIP_PIXELS = { mouse: 16, touch: 100 };
 
 let timer: ReturnType<typeof setTimeout> | undefined;
 /** The end of the last click. Undefined once the pointer has left its place. */
@@ -28,9 +28,10 @@ export function guardAgainstSecondClick(): void {
   timer = setTimeout(endGuard, GUARD_MS);
 }
 
-function endGuardIfMoved({ clientX, clientY }: PointerEvent): void {
+function endGuardIfMoved({ clientX, clientY, pointerType }: PointerEvent): void {
   if (lastClick === undefined) return;
-  if (Math.hypot(clientX - lastClick.clientX, clientY - lastClick.clientY) <= MAX_SLIP_PIXELS) return;
+  const maxSlip = MAX_SLIP_PIXELS[pointerType === 'mouse' ? 'mouse' : 'touch'];
+  if (Math.hypot(clientX - lastClick.clientX, clientY - lastClick.clientY) <= maxSlip) return;
   lastClick = undefined;
   endGuard();
 }

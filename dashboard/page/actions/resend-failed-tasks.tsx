@@ -49,7 +49,7 @@ export function ResendFailedTasks({ namespace, task, taskId, queue, error }: Res
         : bulkDeadLetterActions(letters, taskId === undefined ? known : undefined);
     return (
       <>
-        <ActionButtons actions={[send]} done={read.reload} />
+        <ActionButtons actions={[send]} />
         {letters.length === 1 ? <Arguments {...first} /> : null}
       </>
     );

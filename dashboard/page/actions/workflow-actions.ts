@@ -48,6 +48,7 @@ const verbs = {
   cancel: ['Cancel', 'Requested the cancellation of'],
   'cancel --handlers': ['Cancel its handlers', 'Requested the cancellation of the handlers of'],
   retry: ['Retry what failed', 'Requested a retry of'],
+  'retry --items': ['Retry its failed items', 'Requested a retry of the failed items of'],
   resubmit: ['Start again', 'Started'],
   promote: ['Create its Workflow', 'Requested a Workflow for'],
 } as const;
@@ -57,10 +58,33 @@ type RunAction = Action & { readonly verb: Verb };
 
 const canvasRunVerbs: ReadonlySet<Verb> = new Set(['cancel', 'retry', 'resubmit']);
 
-/** The actions that apply to a run in its current state. */
-export function workflowActions(workflow: Workflow): readonly RunAction[] {
+/** The actions on a run's page. Each fails without a change if it no longer applies when the user confirms it. */
+export function workflowActions(workflow: Workflow): readonly Action[] {
+  return applicableActions(workflow).map((action) => ({
+    ...action,
+    run: async () => {
+      // A run that was deleted meanwhile can still be started again.
+      if (action.verb !== 'resubmit') await readIfApplicable(workflow.metadata, action.verb);
+      return action.run();
+    },
+  }));
+}
+
+/** Reads the run again. Throws unless the action still applies to it. */
+async function readIfApplicable({ uid, namespace, name }: Pick<WorkflowRow, 'uid' | 'namespace' | 'name'>, verb: Verb) {
+  const run = await readRun(namespace, name, name.startsWith('canvas-'));
+  const action = applicableActions(run).find((each) => each.verb === verb);
+  if (action !== undefined && (run.metadata.uid === uid || name.startsWith('canvas-'))) return { run, action };
+  throw new Problem(
+    'Refused',
+    `Nothing was done, because the run has changed and is ${run.status?.state ?? 'Pending'} now.`,
+  );
+}
+
+function applicableActions(workflow: Workflow): readonly RunAction[] {
   const actions = [
     ...controlActionsOf(workflow),
+    ...(hasToleratedItems(workflow) ? [retryAction(workflow, 'retry --items')] : []),
     ...(hasEnded(workflow.status?.state ?? '') ? [resubmitAction(workflow)] : []),
   ];
   if (!isCanvasRun(workflow)) return actions;
@@ -80,14 +104,7 @@ export function workflowRowActions({ uid, namespace, name, state }: WorkflowRow)
     isDangerous: verb.startsWith('cancel'),
     command: pluginCommand(verb, { namespace, name }),
     run: async () => {
-      const run = await readRun(namespace, name, name.startsWith('canvas-'));
-      const action = workflowActions(run).find((each) => each.verb === verb);
-      if (action === undefined || (run.metadata.uid !== uid && !name.startsWith('canvas-')))
-        throw new Problem(
-          'Refused',
-          `the run has changed and is ${run.status?.state ?? 'Pending'} now; open its page to see the ` +
-            'available actions',
-        );
+      const { run, action } = await readIfApplicable({ uid, namespace, name }, verb);
       return verb === 'resubmit' ? createCopy(run) : action.run();
     },
   }));
@@ -139,9 +156,13 @@ function controlActionsOf(workflow: Workflow): readonly RunAction[] {
   ];
 }
 
-function retryAction(workflow: Workflow): RunAction {
-  const next = retryPatchOf(workflow, Date.now());
-  const retry = patchAction(workflow, 'retry', next);
+function hasToleratedItems({ status: { state, failures = [] } = {} }: Workflow): boolean {
+  return state === 'Succeeded' && failures.some(({ member }) => member !== undefined);
+}
+
+function retryAction(workflow: Workflow, verb: Verb = 'retry'): RunAction {
+  const next = retryPatchOf(workflow, Date.now(), verb === 'retry --items');
+  const retry = patchAction(workflow, verb, next);
   return next.deadline === null ? { ...retry, label: 'Retry without the deadline' } : retry;
 }
 

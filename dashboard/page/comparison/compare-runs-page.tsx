@@ -46,7 +46,7 @@ function Comparison({ route, table }: Props & { readonly table: RunTable }) {
   const names = plottableColumnsOf(table);
   const plotted = names.find((name) => name === route.query['plot']) ?? names[0];
   const longest = Math.max(12, ...table.rows.map(({ label }) => label.length));
-  const width = `${Math.min(longest, 40) * 8.5}px`;
+  const width = `min(${Math.min(longest, 32) * 8.5}px, 32vw)`;
   const cell = ({ label }: ValueRow) => <a href={pageHref('pastRun', { namespace, name: label })}>{label}</a>;
   return (
     <>
@@ -94,7 +94,7 @@ function RunPlot({
       <figcaption>
         <h3>{name}</h3>
         <span className="chart-key">
-          latest <strong>{latest || 'not known'}</strong>
+          latest <strong>{latest}</strong>
         </span>
       </figcaption>
       <div className="chart-scale">

@@ -20,13 +20,19 @@ const CHARACTER_WIDTH = 9;
 /** A longer text goes on in the next line. */
 const MAX_COLUMN_CHARACTERS = 22;
 
-/** Each column is only as wide as its longest text, so that results are not pushed off the screen by short inputs. */
+/** Each column is only as wide as its longest text, so that as many as possible fit on the screen. */
 function columnWidthsOf({ columns, rows }: ValueTable): readonly number[] {
   return columns.map(({ name }, at) => {
     // The title needs room for the arrow of the order.
     const longest = rows.reduce((most, { cells }) => Math.max(most, cells[at]?.length ?? 0), name.length + 2);
     return Math.min(longest, MAX_COLUMN_CHARACTERS) * CHARACTER_WIDTH;
   });
+}
+
+/** Reorders a list that has an entry for each column. Inputs would otherwise push the results off the screen. */
+function resultsFirst<Entry>({ columns }: ValueTable, entries: readonly Entry[]): readonly Entry[] {
+  const inputCount = columns.filter(({ side }) => side === 'Input').length;
+  return [...entries.slice(inputCount), ...entries.slice(0, inputCount)];
 }
 
 /** In the query, `sort=NAME` puts the highest value first, and `order=ascending` the lowest. */
@@ -50,11 +56,11 @@ export function ValueTableView({ label, route, table, first }: ValueTableViewPro
   const columns: readonly Column<ValueRow>[] = [
     { key: 'label', title: first.title, cell: first.cell },
     { key: 'outcome', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
-    ...values,
+    ...resultsFirst(table, values),
   ];
-  const widths = useMemo(() => columnWidthsOf(table), [table]);
+  const widths = useMemo(() => resultsFirst(table, columnWidthsOf(table)), [table]);
   const style = {
-    '--columns': [first.width, '140px', ...widths.map((width) => `minmax(${width}px, 1fr)`)].join(' '),
+    '--columns': [first.width, 'var(--state-width)', ...widths.map((width) => `minmax(${width}px, 1fr)`)].join(' '),
     '--value-widths': `calc(${first.width} + ${widths.reduce((sum, width) => sum + width + COLUMN_GAP, 0)}px)`,
   } as CSSProperties;
   return (

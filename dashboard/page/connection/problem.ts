@@ -28,7 +28,7 @@ const kinds: Readonly<Record<number, ProblemKind>> = {
 export function problemOf(status: number, body: string): Problem {
   const kind = kinds[status] ?? (status >= 500 ? 'Unreachable' : 'Refused');
   const message = messageIn(body) ?? `The server responded with HTTP status ${status}.`;
-  return new Problem(kind, kind === 'Denied' ? withNeededRole(message) : message);
+  return new Problem(kind, kind === 'Denied' ? withNeededRole(message, true) : message);
 }
 
 function messageIn(body: string): string | undefined {

@@ -1,7 +1,8 @@
-// The dashboard's data-fetching hooks. They load a value from the server, and reload it on a timer or when a version
-// changes. `Loaded` shows the result.
+// The dashboard's data-fetching hooks. They load a value from the server, and reload it on a timer, when a version
+// changes, and after an action. `Loaded` shows the result.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { readResultOf, type ReadResult } from '#core/base/read-result.ts';
+import { Observable, useObservable } from './observable.ts';
 import { asProblem, type Problem } from './problem.ts';
 import { Poller } from './poller.ts';
 
@@ -17,6 +18,13 @@ export interface Remote<Value> {
 
 export function remoteOf<Value>(result: Read<Value> | undefined): Remote<Value> {
   return { result, value: result !== undefined && 'value' in result ? result.value : undefined };
+}
+
+export const reloadCount = new Observable(0);
+
+/** Reloads every value on the page, because an action can change any of them. */
+export function reloadAll(): void {
+  reloadCount.set(reloadCount.get() + 1);
 }
 
 export interface RemoteOptions {
@@ -64,7 +72,7 @@ export function useRead<Value>(
     return () => poller.stop();
   }, [key]);
   const reload = useCallback(() => pollerRef.current?.refresh(), []);
-  useEffect(reload, [key, version, reload]);
+  useEffect(reload, [key, version, reload, useObservable(reloadCount)]);
   useEffect(() => {
     if (everyMs === undefined) return undefined;
     const timer = setInterval(() => {
@@ -94,4 +102,9 @@ function withStaleValue<Value>(latest: Read<Value>, last: Read<Value> | undefine
 export function missingFrom(result: Read<unknown> | undefined): readonly string[] {
   if (result === undefined || result.state === 'Complete') return [];
   return result.state === 'Partial' ? result.missing : [result.error.message];
+}
+
+/** Why a server could not answer. A user who may not make an optional lookup needs no warning on every page. */
+export function outageOf(result: Read<unknown> | undefined): readonly string[] {
+  return result?.state === 'Failed' && result.error.kind === 'Unreachable' ? [result.error.message] : [];
 }

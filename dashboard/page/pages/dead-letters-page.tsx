@@ -29,17 +29,24 @@ const MAX_CARDS = 200;
 const REFRESH_MS = 10_000;
 
 export function DeadLettersPage({ route }: { readonly route: Route }) {
-  const { q = '', queue } = route.query;
+  const { q = '', queue, release } = route.query;
   const cards = useRef<HTMLDivElement>(null);
   const latest = useDeadLetters();
   const read = { ...remoteOf(useHeldUnderPointer(latest.result, cards)), reload: latest.reload };
   const all = read.value?.items;
   const text = q.trim().toLowerCase();
   const shown = (all ?? []).filter(
-    (letter) => (queue ?? letter.queue) === letter.queue && searchTextOf(letter).includes(text),
+    (letter) =>
+      (queue ?? letter.queue) === letter.queue &&
+      (release ?? letter.release) === letter.release &&
+      searchTextOf(letter).includes(text),
   );
   const session = useContext(SessionContext);
-  const changeable = shown.filter(({ metadata }) => mayChangeIn(session, 'letters', metadata.namespace));
+  // The list that is held under the pointer may still have dead letters that are gone.
+  const present = new Set(latest.value?.items.map(keyOf));
+  const changeable = shown.filter(
+    (each) => present.has(keyOf(each)) && mayChangeIn(session, 'letters', each.metadata.namespace),
+  );
   return (
     <section className="page" aria-labelledby="title">
       <header className="page-head">
@@ -52,19 +59,22 @@ export function DeadLettersPage({ route }: { readonly route: Route }) {
         />
       </header>
       <FilterChip route={route} name="queue" />
-      <ActionButtons actions={changeable.length > 1 ? bulkDeadLetterActions(changeable, all) : []} done={read.reload} />
+      <FilterChip route={route} name="release" />
+      <ActionButtons actions={changeable.length > 1 ? bulkDeadLetterActions(changeable, latest.value?.items) : []} />
       <Loaded read={read} what="dead letters" command="kubectl get deadletters -A">
         {({ items }) =>
           shown.length === 0 && items.length > 0 ? (
             <Notice title="No dead letter matches" />
           ) : (
-            <DeadLetterList letters={shown} reload={read.reload} ref={cards} />
+            <DeadLetterList letters={shown} present={present} ref={cards} />
           )
         }
       </Loaded>
     </section>
   );
 }
+
+const keyOf = ({ metadata }: DeadLetterObject): string => `${metadata.namespace} ${metadata.name}`;
 
 function useDeadLetters() {
   const { queues } = useObservable(lists);
@@ -82,11 +92,11 @@ function useDeadLetters() {
 
 function DeadLetterList({
   letters,
-  reload,
+  present,
   ref,
 }: {
   readonly letters: readonly DeadLetterObject[];
-  readonly reload: () => void;
+  readonly present: ReadonlySet<string>;
   readonly ref: Ref<HTMLDivElement>;
 }) {
   if (letters.length === 0)
@@ -102,7 +112,7 @@ function DeadLetterList({
   return (
     <div ref={ref}>
       {newest.map((letter) => (
-        <DeadLetterCard key={`${letter.metadata.namespace} ${letter.metadata.name}`} letter={letter} done={reload} />
+        <DeadLetterCard key={keyOf(letter)} letter={letter} isGone={!present.has(keyOf(letter))} />
       ))}
       {letters.length > MAX_CARDS ? (
         <p className="faint">
@@ -117,21 +127,20 @@ function searchTextOf({ queue, task, taskId, reason, message, metadata }: DeadLe
   return [queue, task, taskId, reason, message, metadata.namespace].join('\n').toLowerCase();
 }
 
-function DeadLetterCard({ letter, done }: { readonly letter: DeadLetterObject; readonly done: () => void }) {
+function DeadLetterCard({ letter, isGone }: { readonly letter: DeadLetterObject; readonly isGone: boolean }) {
   const { metadata, queue, task, taskId, reason, message, count, lastTime } = letter;
   const { namespace } = metadata;
   const mayChange = useMayChange('letters', namespace);
   // A card stays until the pointer has left the list, so it must show that its dead letter is gone.
-  const [isHandled, setHandled] = useState(false);
-  const ended = (hasSucceeded: boolean): void => {
-    setHandled(hasSucceeded);
-    done();
-  };
+  const [hasActed, setActed] = useState(false);
+  const isHandled = isGone || hasActed;
   return (
     <article className={isHandled ? 'failure handled' : 'failure'}>
       <div className="title-row">
         <h2>{task === '' ? 'A message without a task' : task}</h2>
-        {mayChange ? <ActionButtons actions={deadLetterActions(letter)} done={ended} isDisabled={isHandled} /> : null}
+        {mayChange ? (
+          <ActionButtons actions={deadLetterActions(letter)} done={setActed} isDisabled={isHandled} />
+        ) : null}
       </div>
       <p className="error-text">
         <strong>{reason}</strong>: {message}

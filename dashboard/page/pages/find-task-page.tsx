@@ -87,6 +87,7 @@ export function StoredResultOrFallback({ id, children }: { readonly id: string; 
     <Loaded read={read} what="the stored results" isSection instead={{ Missing: children, Denied: children }}>
       {(found) => (
         <>
+          <JobLink id={id} namespace={found.namespace} />
           {shown.includes(found.namespace) ? (
             <None>No attempt of this task is recorded, but it has a stored result.</None>
           ) : (

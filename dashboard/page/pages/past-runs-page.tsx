@@ -14,6 +14,7 @@ import { SearchField } from '../parts/search-field.tsx';
 import { StateLabel } from '../parts/state-icon.tsx';
 import { ElapsedTime } from '../parts/elapsed-time.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';
+import { RunOfTask } from '../tasks/run-of-task.tsx';
 import { readPastRuns, type PastRun } from '../workflow/history/past-runs.ts';
 import { pastRunSelectorOf } from '../workflow/history/past-run-selectors.ts';
 import { GroupingChips, isGroupedByShape, ShapeTable } from '../workflow/shape-table.tsx';
@@ -97,9 +98,11 @@ function PastRunTable({ route, all }: { readonly route: Route; readonly all: rea
   );
   if (runs.length === 0)
     return (
-      <Notice title="No such run">
-        <p>Runs are listed here for 30 days after they end, unless the administrator has set a shorter retention.</p>
-      </Notice>
+      <RunOfTask id={route.query['q'] ?? ''}>
+        <Notice title="No such run">
+          <p>Runs are listed here for 30 days after they end, unless the administrator has set a shorter retention.</p>
+        </Notice>
+      </RunOfTask>
     );
   if (isGroupedByShape(route)) return <ShapeTable route={route} runs={grouped} />;
   return (

@@ -15,7 +15,7 @@ import { useObservable } from '../connection/observable.ts';
 import { lists } from '../connection/live-lists.ts';
 import { arpeggioPath, readJson } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
-import { useRemote } from '../connection/use-remote.ts';
+import { reloadAll, useRemote } from '../connection/use-remote.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { MissingRow } from '../parts/missing-row.tsx';
 import { StatRow } from '../parts/stat-row.tsx';
@@ -24,6 +24,7 @@ import { PodMeter } from '../parts/pod-meter.tsx';
 import { poolHealth } from '../rows/queue-pool-health.ts';
 import { waitingForPool } from '../rows/waiting-tasks.ts';
 import { formatCount } from '../text/counts.ts';
+import { FailedCalls } from '../pool/failed-calls.tsx';
 import { PoolPredictions } from '../pool/pool-predictions.tsx';
 import { PoolBeat } from '../pool/pool-beat.tsx';
 import { PoolHistory } from '../pool/pool-history.tsx';
@@ -42,11 +43,7 @@ export function PoolPage({ route }: { readonly route: RouteOf<'pool'> }) {
   return (
     <Loaded read={read} what={name} command={`kubectl get workerpool ${name} -n ${namespace}`}>
       {(pool) =>
-        row === undefined ? (
-          <MissingRow topic="pools" {...{ namespace, name }} />
-        ) : (
-          <Pool {...{ route, row, pool }} reload={read.reload} />
-        )
+        row === undefined ? <MissingRow topic="pools" {...{ namespace, name }} /> : <Pool {...{ route, row, pool }} />
       }
     </Loaded>
   );
@@ -56,18 +53,18 @@ interface PoolProps {
   readonly route: RouteOf<'pool'>;
   readonly row: PoolRow;
   readonly pool: WorkerPool;
-  readonly reload: () => void;
 }
 
-function Pool({ route, row, pool, reload }: PoolProps) {
+function Pool({ route, row, pool }: PoolProps) {
   const { namespace, name } = row;
   const liveLists = useObservable(lists);
   const { queues = [] } = liveLists;
   return (
     <section className="page" aria-labelledby="title">
       <ObjectHeader {...row} list="Pools" listHref={pageHref('pools', {})} {...poolHealth(row, liveLists)}>
-        <PoolActions pool={pool} done={reload} />
+        <PoolActions pool={pool} />
       </ObjectHeader>
+      <FailedCalls pool={row} queues={queues} />
       <StatRow
         figures={[
           ['Pods', <PodMeter {...row} />],
@@ -117,7 +114,7 @@ function QueueLinks({ namespace, names }: { readonly namespace: string; readonly
   ));
 }
 
-function PoolActions({ pool, done }: { readonly pool: WorkerPool; readonly done: () => void }) {
+function PoolActions({ pool }: { readonly pool: WorkerPool }) {
   const { metadata, spec } = pool;
   const { namespace, name } = metadata;
   const [isScaling, setScaling] = useState(false);
@@ -139,7 +136,6 @@ function PoolActions({ pool, done }: { readonly pool: WorkerPool; readonly done:
           ...(mayChange || mayScale ? [scale] : []),
           ...(mayChange ? [pauseAction('workerpools', { ...metadata, isPaused })] : []),
         ]}
-        done={done}
       />
       {isScaling ? (
         <ScaleForm
@@ -147,7 +143,7 @@ function PoolActions({ pool, done }: { readonly pool: WorkerPool; readonly done:
           uid={metadata.uid}
           close={() => {
             setScaling(false);
-            done();
+            reloadAll();
           }}
         />
       ) : null}

@@ -25,13 +25,13 @@ import { PoolBeat } from '../pool/pool-beat.tsx';
 const REFRESH_MS = 5_000;
 const COMMAND = 'kubectl get acwf -A';
 
-const columnsWith = (reload: () => void): readonly Column<CronWorkflow>[] => [
+const columns: readonly Column<CronWorkflow>[] = [
   {
     key: 'name',
     title: 'Schedule',
     cell: ({ metadata: { namespace, name } }) => (
       <>
-        <a className="row-link" href={pageHref('workflows', {}, { namespace, q: name.slice(0, 34) })}>
+        <a className="row-link" href={pageHref('workflows', {}, { namespace, schedule: name })}>
           {name}
         </a>
         <span className="faint">{namespace}</span>
@@ -56,17 +56,17 @@ const columnsWith = (reload: () => void): readonly Column<CronWorkflow>[] => [
       </span>
     ),
   },
-  { key: 'actions', title: '', cell: (schedule) => <ScheduleButtons schedule={schedule} done={reload} /> },
+  { key: 'actions', title: '', cell: (schedule) => <ScheduleButtons schedule={schedule} /> },
   { key: 'why', title: '', cell: remarksWithLink },
 ];
 
-function ScheduleButtons({ schedule, done }: { readonly schedule: CronWorkflow; readonly done: () => void }) {
+function ScheduleButtons({ schedule }: { readonly schedule: CronWorkflow }) {
   const { namespace } = schedule.metadata;
   const actions = [
     ...(useMayChange('schedules', namespace) ? [suspendAction(schedule)] : []),
     ...(useMayChange('newWorkflows', namespace) ? [startAction(schedule)] : []),
   ];
-  return <ActionButtons actions={actions} done={done} />;
+  return <ActionButtons actions={actions} />;
 }
 
 /** The remarks, with a link to the unfinished run that is holding the schedule back. */
@@ -117,9 +117,7 @@ export function SchedulesPage() {
         <h1 id="title">Schedules</h1>
       </header>
       <Loaded read={read} what="schedules" command={COMMAND}>
-        {({ items }) =>
-          items.length === 0 && beatPools.length > 0 ? null : <ScheduleTable rows={items} reload={read.reload} />
-        }
+        {({ items }) => (items.length === 0 && beatPools.length > 0 ? null : <ScheduleTable rows={items} />)}
       </Loaded>
       {beatPools.length === 0 ? null : (
         <div className="beats">
@@ -151,7 +149,7 @@ function BeatOfPool({ namespace, name }: { readonly namespace: string; readonly 
   );
 }
 
-function ScheduleTable({ rows, reload }: { readonly rows: readonly CronWorkflow[]; readonly reload: () => void }) {
+function ScheduleTable({ rows }: { readonly rows: readonly CronWorkflow[] }) {
   if (rows.length === 0)
     return (
       <Notice title="No schedules yet">
@@ -166,7 +164,7 @@ function ScheduleTable({ rows, reload }: { readonly rows: readonly CronWorkflow[
     <VirtualTable
       label="Schedules"
       kind="schedules"
-      columns={columnsWith(reload)}
+      columns={columns}
       rows={rows}
       keyOf={({ metadata }) => metadata.uid}
       heights={[44, 92]}

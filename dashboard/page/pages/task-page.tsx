@@ -118,7 +118,7 @@ function OtherAttempts({ attempt: { metadata, taskId, state } }: { readonly atte
   const { value } = useTaskList('taskattempts', {
     namespace: metadata.namespace,
     selector: fieldSelectorOf({ taskId }),
-    everyMs: state === 'Retried' ? 3 * REFRESH_MS : undefined,
+    everyMs: state === 'Retried' || state === 'Failed' ? 3 * REFRESH_MS : undefined,
   });
   const others = value?.items.filter((other) => other.metadata.name !== metadata.name) ?? [];
   if (others.length === 0) return null;

@@ -35,7 +35,9 @@ function TaskList({ route }: { readonly route: Route }) {
   });
   const { items, cutShort } = list.value ?? {};
   const attempts = useMemo(() => mergeAttempts(items ?? [], cutShort ?? []), [items, cutShort]);
-  const found = attempts.find(({ taskId }) => taskId === debouncedSearch.trim());
+  const id = debouncedSearch.trim();
+  // The list may have only other tasks, such as scan-420 for the id scan-42.
+  const mayBeId = attempts.some(({ task, taskId }) => taskId === id || (taskId.includes(id) && !task.includes(id)));
   const hasMore = (cutShort ?? []).length > 0;
   return (
     <section className="page page-list" aria-labelledby="title">
@@ -50,7 +52,7 @@ function TaskList({ route }: { readonly route: Route }) {
       </header>
       <AttemptFilters route={route} attempts={attempts} />
       <WaitingTaskSearch query={{ ...route.query, q: debouncedSearch }} onFound={setWaiting} />
-      {found === undefined ? null : <JobLink id={found.taskId} namespace={found.metadata.namespace} />}
+      {mayBeId ? <JobLink id={id} /> : null}
       <Loaded read={list} what="tasks" command="kubectl arpeggio tasks -A">
         {() =>
           attempts.length === 0 ? (
@@ -70,14 +72,14 @@ function TaskList({ route }: { readonly route: Route }) {
 function NoTasks({ query, isWaiting }: { readonly query: Query; readonly isWaiting: boolean }) {
   const { state = '', q = '', task, queue, pool, pod, until } = query;
   const id = q.trim();
-  const mayBeId = /^\S{8,}$/.test(id);
+  const mayBeId = id !== '';
   const notice = isWaiting ? null : (
     <Notice title="No such task is recorded">
       <p>
         {state === 'Scheduled'
           ? 'A task is scheduled while it waits for its eta or countdown.'
           : 'The workers of WorkerPools record each task that they start. A search by name or id also includes ' +
-            'the tasks that are waiting in queues.'}
+            'the tasks that are waiting in queues. A task that was dropped from a queue is found only by its id.'}
       </p>
       {mayBeId ? (
         <p>
@@ -91,9 +93,9 @@ function NoTasks({ query, isWaiting }: { readonly query: Query; readonly isWaiti
   const isFiltered = [state, task, queue, pool, pod, until].some(Boolean);
   if (!mayBeId || isFiltered) return notice;
   return (
-    <JobLink id={id}>
-      <StoredResultOrFallback id={id}>{notice}</StoredResultOrFallback>
-    </JobLink>
+    <StoredResultOrFallback id={id}>
+      <JobLink id={id}>{notice}</JobLink>
+    </StoredResultOrFallback>
   );
 }
 

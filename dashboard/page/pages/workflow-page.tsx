@@ -51,7 +51,7 @@ export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> })
   );
   return (
     <Loaded read={read} what={name} command={command} instead={{ Missing: gone }}>
-      {(run) => <Run {...run} {...{ route, row }} reload={read.reload} />}
+      {(run) => <Run {...run} {...{ route, row }} />}
     </Loaded>
   );
 }
@@ -59,18 +59,17 @@ export function WorkflowPage({ route }: { readonly route: RouteOf<'workflow'> })
 interface RunProps extends RunWithProgress {
   readonly route: RouteOf<'workflow'>;
   readonly row: WorkflowRow | undefined;
-  readonly reload: () => void;
 }
 
-function Run({ route, row, workflow, lag, reload }: RunProps) {
+function Run({ route, row, workflow, lag }: RunProps) {
   const { namespace, name } = route.parameters;
   const { failures = [], failed = 0, steps, state, startedAt, finishedAt } = workflow.status ?? {};
   return (
     <StepPositions spec={workflow.spec}>
       <section className="page page-run" aria-labelledby="title">
-        <WorkflowHeader workflow={workflow} row={row} reload={reload} />
+        <WorkflowHeader workflow={workflow} row={row} />
         {lag === undefined ? null : <p className="faint">These numbers may be a few minutes old: {lag.message}</p>}
-        <RunSignals workflow={workflow} reload={reload} />
+        <RunSignals workflow={workflow} />
         <RunFailures
           namespace={namespace}
           failures={failures}

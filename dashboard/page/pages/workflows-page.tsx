@@ -9,6 +9,7 @@ import { replaceQuery } from '../address/use-route.ts';
 import { Loaded } from '../parts/loaded.tsx';
 import { RelativeTime } from '../parts/relative-time.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
+import { FilterChip } from '../parts/filter-chip.tsx';
 import { Notice } from '../parts/notice.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
 import { SearchField } from '../parts/search-field.tsx';
@@ -22,6 +23,7 @@ import {
   workflowFilterOf,
   type RunCategory,
 } from '../rows/workflow-filter.ts';
+import { RunOfTask } from '../tasks/run-of-task.tsx';
 import { formatCount } from '../text/counts.ts';
 import { displayStateOf } from '../text/state-styles.ts';
 import { MAX_CANVAS_RUNS, useRunRows } from '../workflow/canvas-runs.ts';
@@ -45,10 +47,10 @@ export function WorkflowsPage({ route }: { readonly route: Route }) {
   const workflows = read.value?.rows;
   const isKnown = read.result?.state === 'Complete';
   const searchText = useDeferredValue(filter.searchText);
-  const { standing, shape } = filter;
+  const { standing, shape, schedule } = filter;
   const found = useMemo(
-    () => filterWorkflows(workflows ?? [], { searchText, standing, shape }),
-    [workflows, searchText, standing, shape],
+    () => filterWorkflows(workflows ?? [], { searchText, standing, shape, schedule }),
+    [workflows, searchText, standing, shape, schedule],
   );
   const rows = useLiveRows(found.rows);
   const { choice, buttons } = useRowSelection(rows, { kind: 'workflows', noun: 'run', actionsOf: workflowRowActions });
@@ -67,6 +69,7 @@ export function WorkflowsPage({ route }: { readonly route: Route }) {
         <CategoryTabs {...{ route, standing, isKnown }} counts={found.counts} />
         <GroupingChips route={route} />
       </div>
+      <FilterChip route={route} name="schedule" />
       <Loaded read={read} what="workflows">
         {(all) =>
           found.rows.length === 0 ? (
@@ -159,11 +162,13 @@ function FailedCount({ failed }: WorkflowRow) {
 function NoWorkflows({ isFiltered, route }: { readonly isFiltered: boolean; readonly route: Route }) {
   if (isFiltered)
     return (
-      <Notice title="No workflow matches">
-        <p>
-          <a href={hrefWithQuery(route, { q: '', show: '', shape: '' })}>Show all workflows</a>
-        </p>
-      </Notice>
+      <RunOfTask id={route.query['q'] ?? ''}>
+        <Notice title="No workflow matches">
+          <p>
+            <a href={hrefWithQuery(route, { q: '', show: '', shape: '', schedule: '' })}>Show all workflows</a>
+          </p>
+        </Notice>
+      </RunOfTask>
     );
   return (
     <Notice title="No workflows yet">

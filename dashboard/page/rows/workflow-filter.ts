@@ -1,6 +1,7 @@
 // Filters the dashboard's list of Workflows by search text and by state category, and counts the runs in each category.
 import { searchMatcherOf } from '#core/queue-contents/run-search.ts';
 import { searchTermsOf } from '#core/resources/workflow/run-title.ts';
+import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { hasEnded, stateStyleOf } from '../text/state-styles.ts';
 
@@ -27,11 +28,13 @@ export interface WorkflowFilter {
   readonly searchText: string;
   readonly standing?: RunCategory | undefined;
   readonly shape?: string | undefined;
+  /** The exact name of a CronWorkflow. */
+  readonly schedule?: string | undefined;
 }
 
 export function workflowFilterOf(query: Readonly<Record<string, string>>): WorkflowFilter {
   const standing = runCategories.find((name) => name === query['show']);
-  return { searchText: query['q'] ?? '', standing, shape: query['shape'] };
+  return { searchText: query['q'] ?? '', standing, shape: query['shape'], schedule: query['schedule'] };
 }
 
 /**
@@ -41,13 +44,14 @@ export function workflowFilterOf(query: Readonly<Record<string, string>>): Workf
  */
 export function filterWorkflows(
   rows: readonly WorkflowRow[],
-  { searchText, standing, shape }: WorkflowFilter,
+  { searchText, standing, shape, schedule }: WorkflowFilter,
 ): { readonly rows: readonly WorkflowRow[]; readonly counts: Readonly<Record<RunCategory, number>> } {
   const matches = searchMatcherOf(searchText);
   const counts = { waiting: 0, running: 0, failed: 0, succeeded: 0, cancelled: 0 };
   const shown = rows.filter((row) => {
     if ((shape !== undefined && row.shape !== shape) || (searchText !== '' && !matches(searchedText(row))))
       return false;
+    if (schedule !== undefined && !row.labels.includes(`${scheduleLabel}=${schedule}`)) return false;
     const category = runCategoryOf(row);
     counts[category] += 1;
     return standing === undefined || category === standing;

@@ -56,7 +56,7 @@ function RecentFailuresCard({ list }: ListOf<'taskfailures'>) {
       entries={groups.map(({ metadata, task, error, failed, figure }) => ({
         task,
         href: pageHref('failure', metadata),
-        detail: error,
+        detail: `${metadata.namespace} · ${error}`,
         figure: <strong className={failed === 0 ? 'tone-held' : 'tone-bad'}>{figure}</strong>,
       }))}
     />
@@ -77,7 +77,7 @@ function RunningTasksCard({ list }: ListOf<'taskworkers'>) {
       entries={running.map(({ task, attempt, pod, startTime }) => ({
         task,
         href: pageHref('task', { namespace: pod.namespace, name: attempt }),
-        detail: `in ${pod.name}`,
+        detail: `${pod.namespace} · in ${pod.name}`,
         figure: <ElapsedTime from={startTime} to={undefined} />,
       }))}
     />
@@ -101,7 +101,7 @@ function SlowerTasksCard({ list }: ListOf<'tasksummaries'>) {
       entries={slower.map((summary) => ({
         task: summary.task,
         href: pageHref('taskName', { namespace: summary.metadata.namespace, task: summary.task }, { since: '168h' }),
-        detail: `${formatSeconds(summary.sinceRelease?.beforeSeconds)} before, ${formatSeconds(summary.sinceRelease?.afterSeconds)} now`,
+        detail: `${summary.metadata.namespace} · ${formatSeconds(summary.sinceRelease?.beforeSeconds)} before, ${formatSeconds(summary.sinceRelease?.afterSeconds)} now`,
         figure: <ReleaseChange {...summary} />,
       }))}
     />

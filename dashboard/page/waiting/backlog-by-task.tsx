@@ -33,9 +33,7 @@ export function BacklogByTask({ namespace, name: queue }: QueueRow) {
               {numberText(count)}{' '}
               {task === '' ? 'without a name' : <a href={pageHref('tasks', {}, { namespace, task, queue })}>{task}</a>}
             </span>
-            {mayDrop && task !== '' ? (
-              <ActionButtons actions={[dropAllAction({ namespace, queue, task })]} done={read.reload} />
-            ) : null}
+            {mayDrop && task !== '' ? <ActionButtons actions={[dropAllAction({ namespace, queue, task })]} /> : null}
           </li>
         ))}
       </ul>

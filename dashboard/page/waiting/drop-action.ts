@@ -21,7 +21,7 @@ const MAX_TASKS = 5_000;
 /** The room for names in the URL of one request. Proxies commonly allow 8 KB for all of it. */
 const MAX_NAME_CHARACTERS = 4_000;
 
-const cutNote = 'More are waiting. To drop those too, repeat this action, or use the command below.';
+const cutNote = 'More are waiting. To drop those too, repeat this action.';
 const note =
   'A dropped task never runs and ends as REVOKED, and so does the rest of its chain. Its chord fails, and its step ' +
   'in a Workflow is cancelled.';
@@ -32,13 +32,19 @@ export function dropOneAction({ metadata: { namespace, name }, queue, task, task
     question: `Drop the task ${taskId} from ${namespace}/${queue}?`,
     note,
     isDangerous: true,
-    command: `kubectl arpeggio tasks drop ${shellQuote(taskId)} --queue ${queue} -n ${namespace}`,
+    command: commandFor([{ taskId }], { namespace, queue, task }),
     run: (report) => drop({ namespace, queue, task }, [name], report),
   };
 }
 
-/** Drops the tasks with a name that wait in a queue when the dialog opens. */
-export function dropAllAction(target: DropTarget): Action {
+/**
+ * Drops those tasks with a name that wait in a queue when the dialog opens, and that the page shows: the matches of its
+ * `search`, or else those that a backlog counts, which are not scheduled for later.
+ */
+export function dropAllAction(
+  target: DropTarget,
+  search?: Readonly<Record<'q' | 'taskId', string | undefined>>,
+): Action {
   const { namespace, queue, task } = target;
   const action: Action = {
     label: 'Drop all',
@@ -49,20 +55,37 @@ export function dropAllAction(target: DropTarget): Action {
     run: async (report) => (await prepare()).run(report),
   };
   const prepare = async (): Promise<Action> => {
-    const query = { fieldSelector: fieldSelectorOf({ queue, task }), limit: LIST_PAGE_SIZE, atLeast: MAX_TASKS + 1 };
+    const query = {
+      fieldSelector: fieldSelectorOf({ ...search, queue, task }),
+      limit: LIST_PAGE_SIZE,
+      atLeast: MAX_TASKS + 1,
+    };
     const { items, warnings } = await readList<QueuedTask>(dataPath('queuedtasks', namespace), null, query);
-    const names = items.slice(0, MAX_TASKS).map(({ metadata }) => metadata.name);
-    const isCut = items.length > MAX_TASKS;
+    const shown = items.filter(({ scheduled }) => search !== undefined || scheduled !== true);
+    const chosen = shown.slice(0, MAX_TASKS);
+    const names = chosen.map(({ metadata }) => metadata.name);
+    const isCut = shown.length > MAX_TASKS;
+    const isEveryTask = shown.length === items.length && fieldSelectorOf(search ?? {}) === '';
+    const scheduled = formatCount(items.filter((each) => each.scheduled === true).length);
+    const later =
+      search === undefined
+        ? `Tasks that are scheduled for later stay: ${scheduled}.`
+        : `Scheduled for later: ${scheduled} of them.`;
     const tasks = formatCountOf(names.length, `${task} task`);
     return {
       ...action,
       label: isCut ? `Drop ${formatCount(MAX_TASKS)}` : action.label,
       question: `Drop ${isCut ? 'the first ' : ''}${tasks} from ${namespace}/${queue}?`,
-      note: [...(isCut ? [cutNote] : []), note, ...new Set(warnings)].join(' '),
+      note: [...(isCut ? [cutNote] : []), ...(scheduled === '0' ? [] : [later]), note, ...new Set(warnings)].join(' '),
+      command: isEveryTask ? action.command : commandFor(chosen, target),
       run: (report) => drop(target, names, report),
     };
   };
   return { ...action, prepare };
+}
+
+function commandFor(tasks: readonly Pick<QueuedTask, 'taskId'>[], { namespace, queue }: DropTarget): string {
+  return `kubectl arpeggio tasks drop ${tasks.map(({ taskId }) => shellQuote(taskId)).join(' ')} --queue ${queue} -n ${namespace}`;
 }
 
 /** Drops the QueuedTasks with these names. Throws if some may have stayed in the queue. */

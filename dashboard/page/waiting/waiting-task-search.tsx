@@ -1,14 +1,15 @@
 // Searches the queues for waiting tasks that match a page's filter, and shows the first few with their position and
 // buttons to drop them.
-import { useEffect, useState } from 'react';
+import { useEffect } from 'react';
 import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
 import { positionText } from '#core/queue-contents/waiting/waiting-messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pageHref, type Query } from '../address/routes.ts';
 import { readAcrossNamespaces } from '../connection/fan-out.ts';
+import { useObservable } from '../connection/observable.ts';
 import { dataPath, readList } from '../connection/request.ts';
 import { useMayChange } from '../connection/session.ts';
-import { missingFrom, useRead, type Read } from '../connection/use-remote.ts';
+import { missingFrom, reloadAll, reloadCount, useRead, type Read } from '../connection/use-remote.ts';
 import { DataWarnings } from '../parts/loaded.tsx';
 import { useNamespacesWithQueues } from '../tasks/task-lists.ts';
 import { fieldSelectorOf } from '../tasks/task-selector.ts';
@@ -32,9 +33,9 @@ export function WaitingTaskSearch({ query, onFound }: WaitingTaskSearchProps) {
     atLeast: MAX_MATCHES + 1,
   };
   const namespaces = useNamespacesWithQueues();
-  const [searchCount, setSearchCount] = useState(0);
-  const searchAgain = (): void => setSearchCount((count) => count + 1);
-  // A search reads entire queues, so it is repeated only when the user asks for it.
+  // It is part of the key, so that a dropped task does not stay on the page if the next search fails.
+  const searchCount = useObservable(reloadCount);
+  // A search reads entire queues, so it is repeated only when the user asks for it, or after an action.
   const read = useRead(
     shouldSearch ? namespaces && JSON.stringify([searchCount, namespaces, listQuery]) : undefined,
     (signal) =>
@@ -50,7 +51,7 @@ export function WaitingTaskSearch({ query, onFound }: WaitingTaskSearchProps) {
       <p className="faint" role="status">
         {summariseMatches(read.result, found.length)}{' '}
         {read.result === undefined ? null : (
-          <button type="button" onClick={searchAgain}>
+          <button type="button" onClick={reloadAll}>
             Search again
           </button>
         )}
@@ -58,7 +59,7 @@ export function WaitingTaskSearch({ query, onFound }: WaitingTaskSearchProps) {
       <DataWarnings warnings={missingFrom(read.result)} />
       <ul>
         {found.slice(0, MAX_MATCHES).map((each, at) => (
-          <Match key={`${each.metadata.uid} ${at}`} task={each} isOnly={found.length === 1} done={searchAgain} />
+          <Match key={`${each.metadata.uid} ${at}`} task={each} isOnly={found.length === 1} search={{ q, taskId }} />
         ))}
       </ul>
     </section>
@@ -76,18 +77,18 @@ function summariseMatches(result: Read<unknown> | undefined, count: number): str
 
 interface MatchProps {
   readonly task: QueuedTask;
-  /** The only match gets no "Drop all", which would reach tasks that the search does not show. */
+  /** The only match needs no "Drop all". */
   readonly isOnly: boolean;
-  readonly done: () => void;
+  readonly search: Parameters<typeof dropAllAction>[1];
 }
 
-function Match({ task: waiting, isOnly, done }: MatchProps) {
+function Match({ task: waiting, isOnly, search }: MatchProps) {
   const { metadata, queue, task, taskId } = waiting;
   const { namespace } = metadata;
   const mayDrop = useMayChange('waitingTasks', namespace);
   const actions = [
     dropOneAction(waiting),
-    ...(isOnly || task === '' ? [] : [dropAllAction({ namespace, queue, task })]),
+    ...(isOnly || task === '' ? [] : [dropAllAction({ namespace, queue, task }, search)]),
   ];
   return (
     <li>
@@ -102,7 +103,7 @@ function Match({ task: waiting, isOnly, done }: MatchProps) {
         )}
         <code className="faint given">{[waiting.args, waiting.kwargs].join(' ')}</code>
       </span>
-      {mayDrop && waiting.stray === undefined ? <ActionButtons actions={actions} done={done} /> : null}
+      {mayDrop && waiting.stray === undefined ? <ActionButtons actions={actions} /> : null}
     </li>
   );
 }

@@ -2,8 +2,8 @@
 // panels.
 import { useMemo } from 'react';
 import { truncateText } from '#core/base/truncate.ts';
-import { stringifyJson } from '#core/base/json-text.ts';
 import { exactResultOf } from '#core/resources/workflow/exact-result.ts';
+import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { pluralOfRun } from '#core/why/suggested-commands.ts';
@@ -59,6 +59,6 @@ export function argumentDetails({ spec }: Workflow, path: string): readonly Deta
 }
 
 function Value({ value }: { readonly value: unknown }) {
-  const text = stringifyJson(value);
+  const text = stringifyUnmarked(value);
   return <code>{text.length > MAX_ARGUMENT_LENGTH ? `${truncateText(text, MAX_ARGUMENT_LENGTH)}…` : text}</code>;
 }

@@ -29,10 +29,9 @@ import { ExpectedEnd } from './history/expected-end.tsx';
 interface WorkflowHeaderProps {
   readonly workflow: Workflow;
   readonly row: WorkflowRow | undefined;
-  readonly reload: () => void;
 }
 
-export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
+export function WorkflowHeader({ workflow, row }: WorkflowHeaderProps) {
   const { metadata, status = {} } = workflow;
   const counts = countsOf(status);
   const heading = headingOf(metadata.name, describeRun(workflow));
@@ -48,7 +47,7 @@ export function WorkflowHeader({ workflow, row, reload }: WorkflowHeaderProps) {
           </p>
           <h1 id="title">{heading ?? metadata.name}</h1>
         </div>
-        {mayChange ? <ActionButtons actions={workflowActions(workflow)} done={reload} /> : null}
+        {mayChange ? <ActionButtons actions={workflowActions(workflow)} /> : null}
       </div>
       <RunSummaryLine workflow={workflow} expectedEnd={row?.expectedEnd} isHeldUp={row?.isHeldUp} />
       <ProgressBar {...counts} cancelled={countListedCancelled(status)} />

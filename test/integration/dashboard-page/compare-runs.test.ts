@@ -1,15 +1,19 @@
 /** The table and the plot of a template's past runs, in the dashboard and in `kubectl arpeggio compare`. */
+import { Client } from 'pg';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { buildPlugin, pluginOf, type Plugin } from '../../support/kubernetes/kubectl-plugin.ts';
+import { startPostgres, type RunningPostgres } from '../../support/servers/postgres.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
 
 let lab: PageLab;
 let plugin: Plugin;
+let postgres: RunningPostgres;
 
 const screenshots = process.env['ARPEGGIO_SCREENSHOTS'];
 
 beforeAll(async () => {
-  lab = await startPageLab('127.7.1.105');
+  postgres = await startPostgres();
+  lab = await startPageLab('127.7.1.105', 'shop', postgres.url);
   plugin = pluginOf(lab.cluster, await buildPlugin());
   const parameters = [
     { name: 'depth', type: 'integer' },
@@ -22,7 +26,10 @@ beforeAll(async () => {
     await lab.admin(['-n', 'shop', 'delete', 'awf', `night-${at + 1}`]);
   }
 });
-afterAll(() => lab.stop());
+afterAll(async () => {
+  await lab.stop();
+  await postgres.stop();
+});
 
 test('a read-only dashboard user finds a value in the result of an earlier run after its Workflow is deleted', async () => {
   const page = await lab.open('#/templates/shop/train', 'viewer');
@@ -30,8 +37,8 @@ test('a read-only dashboard user finds a value in the result of an earlier run a
   await page.getByRole('link', { name: 'Compare its runs' }).click();
   const row = page.getByRole('table', { name: 'Runs' }).getByRole('row').filter({ hasText: 'night-2' });
   await expect
-    .poll(async () => (await row.getByRole('cell').allInnerTexts()).slice(3))
-    .toEqual(['8', '1.0', '0.92', '16', '[100 items]']);
+    .poll(async () => (await row.getByRole('cell').allInnerTexts()).slice(2))
+    .toEqual(['0.92', '16', '[100 items]', expect.stringMatching(/Z$/), '8', '1.0']);
   const dots = page.getByRole('figure', { name: 'accuracy over time' }).locator('circle');
   expect((await dots.allTextContents()).map((text) => text.split(':')[0])).toEqual([
     '0.5 in night-1',
@@ -85,6 +92,45 @@ test('a run that is resubmitted from the history keeps a float parameter a float
   await plugin('resubmit', 'night-2', '-n', 'shop', '--name', 'again', '--wait');
   const args = await lab.admin(['-n', 'shop', 'get', 'awf', 'again', '-o', 'jsonpath={.spec.args}']);
   expect(args).toBe('[{"depth":8,"share":{"$float":1}}]');
+});
+
+test('the dashboard lists, compares and opens runs that only PostgreSQL has, and finds them by the id of a task', async () => {
+  await lab.space.run('archived', { template: { name: 'train', parameters: { depth: 4 } } });
+  const taskId = await lab.admin([
+    '-n',
+    'shop',
+    'get',
+    'awf',
+    'archived',
+    '-o',
+    'jsonpath={.status.failures[0].taskId}',
+  ]);
+  await lab.admin(['-n', 'shop', 'delete', 'awf', 'archived']);
+  const client = new Client(postgres.url);
+  await client.connect();
+  onTestFinished(() => client.end());
+  const archivedRuns = () =>
+    client.query('SELECT workflow FROM arpeggio_past_runs').then(({ rows }) => JSON.stringify(rows), String);
+  await expect.poll(archivedRuns).toContain('archived');
+  await lab.resultKeys.del(...(await lab.resultKeys.keys('arp:past:*')));
+
+  const page = await lab.open('#/past-runs?q=night-2', 'viewer');
+  onTestFinished(() => page.context().close());
+  await page.getByRole('table', { name: 'Past runs' }).getByRole('link').click();
+  await page.getByText('"accuracy":0.92').waitFor();
+  await page.goto(`${lab.dashboard.url}/#/compare/shop/template/train`);
+  await page
+    .getByRole('table', { name: 'Runs' })
+    .getByRole('link', { name: /^night-1/ })
+    .waitFor();
+  await page.getByRole('figure').getByText('none (Failed)').waitFor();
+  await page.goto(`${lab.dashboard.url}/#/workflows?q=${taskId}`);
+  await page.getByRole('link', { name: 'Show the run' }).click();
+  await page
+    .getByText(/the fit diverged/)
+    .first()
+    .waitFor();
+  expect((await plugin('tree', taskId, '-n', 'shop')).stdout).toContain('archived:');
 });
 
 test('the dashboard page of a CronWorkflow says that it shows only the latest 2,000 runs', async () => {

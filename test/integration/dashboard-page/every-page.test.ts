@@ -73,7 +73,7 @@ describe('a hanging task that belongs to no Workflow', () => {
     await kubectl('create', 'role', 'attempts', '--verb=get,list', '--resource=taskattempts.data.arpeggio.dev');
     await kubectl('create', 'rolebinding', 'attempts', '--role=attempts', `--serviceaccount=${namespace}:view`);
     const viewer = await open(`#/tasks/${namespace}/${id}`, 'viewer');
-    await viewer.getByText(/"runningtasks".*ask an administrator for the role edit/).waitFor();
+    await viewer.getByText(/Your account may not get runningtasks; ask an administrator for the role edit/).waitFor();
     expect(await viewer.getByRole('main').innerText()).not.toMatch(/4242|Revoke/);
     expect(await kubectl('get', 'taskattempt', id, '-o', 'json')).not.toContain('order 7');
     expect((await lab.cluster.api.call('DELETE', dataPath(`runningtasks/${id}`, 'default'))).status).toBe(404);

@@ -233,7 +233,9 @@ test('`compare`, `get` and the page of a past run show 2.0, NaN and a large inte
   onTestFinished(() => page.context().close());
   await page.getByRole('link', { name: 'Compare its runs' }).click();
   const cells = page.getByRole('table', { name: 'Runs' }).getByRole('cell');
-  await expect.poll(async () => (await cells.allInnerTexts()).join(' ')).toContain(`${row} python ${row}`);
+  await expect
+    .poll(async () => (await cells.allInnerTexts()).join(' '))
+    .toMatch(new RegExp(`${row} \\S+Z ${row} python`));
   await cells.getByRole('link').first().click();
   await expect
     .poll(async () => (await page.locator('code').allInnerTexts()).map((text) => text.replaceAll(' ', '')))

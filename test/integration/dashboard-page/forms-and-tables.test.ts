@@ -1,5 +1,5 @@
 /** What a user types into a form reaches the task, and tables and figures can be read as what they are. */
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { withFailures } from '#core/attempts/aggregate/failure-groups.ts';
 import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
@@ -95,6 +95,24 @@ test.each([
   await expect.poll(exactResult).toBe(result);
 });
 
+test('the form of a signal says how a value will be read, and malformed JSON can be corrected', async () => {
+  await lab.space.create('Workflow', 'tuning', { chain: [{ wait: 'rate' }, { task: 'same', args: [{ $float: 1 }] }] });
+  const page = await open('#/workflows/shop/tuning?step=spec.chain[1]');
+  await page.getByRole('complementary').getByText('[1.0]').waitFor();
+  await page.getByRole('button', { name: /^Send/ }).click();
+  const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Value').fill('True');
+  await dialog.getByText('This will be read as the text "True"').waitFor();
+  await dialog.getByLabel('Value').fill('{"lr": 0.1,}');
+  await dialog.getByLabel('Value').press('Enter');
+  expect(await dialog.getByRole('alert').innerText()).toContain('is not valid JSON; correct it');
+  await keepScreenshot(page, 'signal');
+  await dialog.getByLabel('Value').fill('{"lr": 0.1}');
+  await dialog.getByText('This will be read as the JSON value {"lr":0.1}').waitFor();
+  await dialog.getByLabel('Value').press('Enter');
+  await expect.poll(() => fieldOfRun('tuning', '.status.state')).toBe('Succeeded');
+});
+
 test.each([390, 740, 1_280])(
   'at %d px, a table of runs has titles, and says that it goes on to the right',
   async (width) => {
@@ -109,6 +127,8 @@ test.each([390, 740, 1_280])(
     const runs = [48, 'n/a', 10_000].map((value, at) => ({
       hoursAgo: at,
       template: `wide-${width}`,
+      workflow: 'nightly-training-of-the-model-2027-01-08',
+      parameters: { dataset: 's3://models/images/2027', optimizer: 'adam_with_weight_decay', seed: 7 },
       result: Object.fromEntries([...names, 'epochs', 'samples'].map((name) => [name, value])),
     }));
     await lab.remember(runs);
@@ -119,13 +139,31 @@ test.each([390, 740, 1_280])(
     const hintOpacity = () =>
       page.evaluate(`getComputedStyle(document.querySelector('.table-values'), '::after').opacity`);
     await expect.poll(hintOpacity).toBe('1');
+    const isOnScreen = async (cell: Locator) => {
+      const { x = -1, width: own = 0 } = (await cell.first().boundingBox()) ?? {};
+      return x >= 0 && x + own <= width;
+    };
+    expect(await isOnScreen(table.getByRole('cell', { name: '48' }))).toBe(true);
     await keepScreenshot(page, `compare-${width}`);
     await page.evaluate(`document.querySelector('.table-body').scrollTo(10000, 0)`);
     await expect.poll(hintOpacity).toBe('0');
-    const latestEnd = await table.getByRole('cell').nth(2).innerText();
+    expect(await isOnScreen(table.getByRole('link', { name: /^nightly/ }))).toBe(true);
+    await keepScreenshot(page, `compare-end-${width}`);
+    const latestEnd = await table.getByRole('cell', { name: /Z$/ }).first().innerText();
     expect(await page.getByRole('figure').innerText()).toContain(`${latestEnd.slice(11, 16)} UTC`);
   },
 );
+
+test("a pool's page links to the calls that its release has failed, without the other dead letters", async () => {
+  await lab.space.create('TaskQueue', 'uploads', {});
+  await lab.bury('uploads', { id: 'poison', task: 'scan' });
+  for (const id of ['upload-1', 'upload-2']) await lab.bury('uploads', { id, task: 'scan' }, '5d41402a');
+  await lab.space.create('WorkerPool', 'scanners', { queues: ['uploads'], image: 'none', replicas: 0 });
+  const page = await open('#/pools/shop/scanners');
+  const link = page.getByText('Calls that failed on the release 5d41402a').getByRole('link');
+  await link.click();
+  await page.getByRole('button', { name: 'Drop all 2' }).waitFor();
+});
 
 test('the page of a past run names the item of a map that failed', async () => {
   await lab.space.run('sweep', { map: { over: [{ depth: 2 }, { depth: 4 }], task: 'fit' } });

@@ -1,5 +1,6 @@
 /** The table of a map's members, in the dashboard and in `kubectl arpeggio compare`, and a schedule that starts now. */
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { decodeTaskId } from '#core/base/task-id.ts';
 import { buildPlugin, pluginOf } from '../../support/kubernetes/kubectl-plugin.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
 
@@ -30,9 +31,20 @@ test('a dashboard user finds the best item of a parameter sweep by sorting the r
   const table = page.getByRole('table', { name: 'Results' });
   const firstRow = async () => (await table.getByRole('row').nth(1).getByRole('cell').allInnerTexts()).join(' ');
   await table.getByRole('link', { name: 'accuracy' }).click();
-  await expect.poll(firstRow).toBe('2 Succeeded 8 <b> 0.92 16 [100 items]');
+  await expect.poll(firstRow).toBe('2 Succeeded 0.92 16 [100 items] 8 <b>');
   await table.getByRole('link', { name: 'accuracy' }).click();
-  await expect.poll(firstRow).toBe('0 Succeeded 2 <b> 0.5 4 [100 items]');
+  await expect.poll(firstRow).toBe('0 Succeeded 0.5 4 [100 items] 2 <b>');
+});
+
+test('a sweep that has tolerated a failure offers to retry its failed items', async () => {
+  await lab.space.run('tolerant', { map: { over: [{ depth: 2 }, { depth: 4 }], task: 'fit', maxFailures: 1 } });
+  const page = await lab.open('#/workflows/shop/tolerant');
+  onTestFinished(() => page.context().close());
+  await page.getByRole('button', { name: 'Retry its failed items' }).click();
+  const attemptOf = (item: number) =>
+    lab.admin(['-n', 'shop', 'get', 'wt', `tolerant:map.${item}`, '-o', 'jsonpath={.taskId}']).then(decodeTaskId);
+  await expect.poll(() => attemptOf(1)).toMatchObject({ round: 1 });
+  expect(await attemptOf(0)).toMatchObject({ round: 0 });
 });
 
 test("a dashboard user who may not read results does not see the table of a `map` step's results", async () => {

@@ -9,6 +9,7 @@ import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { amqpMessage } from '../../support/rabbitmq/amqp-messages.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerKeysOf } from '../../support/redis/clients.ts';
+import { startWorker } from '../../support/worker-process.ts';
 import { startPageLab, type PageLab } from './page-lab.ts';
 
 const patiently = { timeout: 90_000, interval: 300 };
@@ -199,6 +200,56 @@ test('a click at another place takes effect at once after a dialog has opened', 
   await outcomeOf(page).getByText('Dropped charge hasty-0 from shop/hasty.').waitFor();
 });
 
+test('a double tap whose touches are 40 px apart suspends once, and the button keeps the focus', async () => {
+  await lab.space.create('Workflow', 'tapped', { wait: 'approve' });
+  const page = await lab.open(`#/${run('tapped')}`, 'admin', { hasTouch: true });
+  onTestFinished(() => page.context().close());
+  const { x = 0, y = 0 } = (await buttonIn(page, 'Suspend').boundingBox()) ?? {};
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 60_000);
+  await page.touchscreen.tap(x + 15, y + 15);
+  await buttonIn(page, 'Resume').and(page.locator(':focus')).waitFor();
+  await page.touchscreen.tap(x + 55, y + 15);
+  expect(await outcomeOf(page).innerText()).toBe('Suspended shop/tapped.');
+});
+
+describe('after an action, the page is up to date', () => {
+  test('dropped dead letters have no live buttons while the pointer is over their list', async () => {
+    await queueWithDeadLetters('spam', 6);
+    const page = await open('#/dead-letters?queue=spam');
+    await buttonIn(page, 'Drop all 6').click();
+    await buttonIn(page.getByRole('dialog'), 'Drop all 6').focus();
+    const held = Promise.withResolvers<undefined>();
+    await page.route('**/deadletters?*', (route) => held.promise.then(() => route.continue()));
+    await page.keyboard.press('Enter');
+    await page.getByRole('article').first().hover();
+    held.resolve(undefined);
+    await expect.poll(() => page.getByRole('article').getByRole('button', { disabled: true }).count()).toBe(12);
+    expect(await buttonIn(page, 'Drop all 6').count()).toBe(0);
+  });
+
+  test('the search for a short id shows its task as revoked once it is dropped', async () => {
+    await lab.space.create('TaskQueue', 'scans', {});
+    await send('scans', 'scan', 'scan-42');
+    const page = await open('#/tasks?q=scan-42');
+    await buttonIn(page, 'Drop').click();
+    await buttonIn(page.getByRole('dialog'), 'Drop').click();
+    await page.getByRole('definition').getByText('REVOKED').waitFor();
+    expect(await page.getByRole('main').innerText()).not.toContain('No such task');
+  });
+
+  test('"Cancel" says that it did nothing if the run has succeeded since its dialog opened', async () => {
+    await lab.space.create('Workflow', 'punctual', { task: 'load', suspend: true });
+    const page = await open(`#/${run('punctual')}`);
+    await buttonIn(page, 'Cancel').click();
+    await kubectl('patch', 'awf', 'punctual', '--type=merge', '-p', '{"spec":{"suspend":false}}');
+    await untilState('awf/punctual', 'Succeeded');
+    await buttonIn(page.getByRole('dialog'), 'Cancel').click();
+    expect(await page.getByRole('dialog').getByRole('alert').innerText()).toMatch(/^Nothing was done.* Succeeded now/);
+    expect(await field('awf/punctual', '.spec')).not.toContain('cancel');
+  });
+});
+
 describe('an action hits only what was chosen', () => {
   test('a dead letter that was sent again keeps its place until the pointer leaves the list', async () => {
     await queueWithDeadLetters('payments', 3);
@@ -251,6 +302,36 @@ describe('an action hits only what was chosen', () => {
     await buttonIn(dialog, 'Drop all').click();
     await outcomeOf(page).getByText('Dropped 59 tasks from shop/invoices. 1 had already left the queue.').waitFor();
     expect(await lab.brokerKeys.lrange('invoices', 0, -1)).toEqual([expect.stringContaining('newcomer')]);
+  });
+
+  test('"Drop all" takes only the matches of a search, and on the page of a queue no task that is scheduled for later', async () => {
+    await lab.space.create('TaskQueue', 'rests', {});
+    const call = { task: 'rest', queue: 'rests', argsText: '[]' as JsonText, kwargsText: '{}' as JsonText };
+    const eta = new Date(Date.now() + 3_600_000).toISOString();
+    await lab.brokerKeys.lpush('rests', encodeTaskMessage({ ...call, id: 'later', deliveryTag: 'later', eta }));
+    // Only a worker moves a message from its queue to the schedule.
+    const worker = await startWorker({
+      connection: lab.connection,
+      tasks: `${import.meta.dirname}/page-tasks.ts`,
+      queues: 'rests',
+    });
+    await expect.poll(() => field('backlog/rests', '.scheduled'), patiently).toBe('1');
+    await worker.stop('SIGTERM');
+    await send('rests', 'rest', 'north-1', 'north-2', 'south-1', 'south-2', 'south-3');
+    const page = await open('#/tasks?q=north-');
+    await buttonIn(page, 'Drop all').click();
+    await buttonIn(page.getByRole('dialog', { name: 'Drop 2 rest tasks from shop/rests?' }), 'Drop all').click();
+    await outcomeOf(page).getByText('Dropped 2 tasks').waitFor();
+
+    await page.goto(`${lab.dashboard.url}/#/queues/shop/rests`);
+    await buttonIn(page, 'Drop all').click();
+    const dialog = page.getByRole('dialog', { name: 'Drop 3 rest tasks from shop/rests?' });
+    expect(await dialog.innerText()).toMatch(/scheduled for later stay: 1[^]*tasks drop south-1 south-2 south-3 /);
+    await buttonIn(dialog, 'Drop all').click();
+    await outcomeOf(page).getByText('Dropped 3 tasks').waitFor();
+    expect(await kubectl('get', 'queuedtasks', '--field-selector=task=rest', '-o', 'jsonpath={.items[*].taskId}')).toBe(
+      'later',
+    );
   });
 
   test('"Drop all" says that it takes only the first 5,000 of a larger backlog', async () => {

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
+import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { PastSummary } from '#core/history/past-run.ts';
@@ -44,18 +45,24 @@ export interface PageLab {
   /** Opens the dashboard in a browser profile of its own, at an address that begins with `#/`. */
   open(address: string, person?: Person, options?: BrowserContextOptions): Promise<Page>;
   /** Puts a message among the dead letters of a queue, as a worker does. */
-  bury(queue: string, message: { readonly id: string; readonly task: string }): Promise<void>;
+  bury(queue: string, message: { readonly id: string; readonly task: string }, release?: string): Promise<void>;
   /** Puts runs into the history, as the operator does. */
   remember(runs: readonly Remembered[]): Promise<void>;
   stop(): Promise<void>;
 }
 
-/** Files that run at the same time need different addresses for their data APIs. */
-export async function startPageLab(dataApiAddress = '127.7.1.9', namespace = 'shop'): Promise<PageLab> {
+/** Files that run at the same time need different addresses for their data APIs. `historyUrl` is that of a PostgreSQL. */
+export async function startPageLab(
+  dataApiAddress = '127.7.1.9',
+  namespace = 'shop',
+  historyUrl?: string,
+): Promise<PageLab> {
   const [cluster, redis] = await Promise.all([borrowCluster(), startRedis()]);
   const connection = redis.connection();
-  const operator = await startTestOperator(cluster.chart);
-  const dataApi = await startTestDataApi(cluster, dataApiAddress);
+  const operator = await startTestOperator(cluster.chart, {
+    environment: defined({ ARPEGGIO_HISTORY_POSTGRES: historyUrl }),
+  });
+  const dataApi = await startTestDataApi(cluster, dataApiAddress, defined({ historyUrl }));
   const space = await openTestNamespace(cluster.api, namespace, connection);
   const admin = kubectlOf(cluster);
   const tokens = {
@@ -86,7 +93,7 @@ export async function startPageLab(dataApiAddress = '127.7.1.9', namespace = 'sh
     tokens,
     open: (address, person = 'editor', options = {}) =>
       openDashboardPage(browser, { url: `${dashboard.url}/`, token: tokens[person], address, options }),
-    bury: (queue, message) => bury(connection, queue, message),
+    bury: (queue, message, release) => bury(connection, queue, message, release),
     remember: (runs) => remember(connection, admin, namespace, runs),
     stop: () => stopAll({ browser, dashboard, worker, dataApi, operator, cluster, redis }),
   };
@@ -96,11 +103,12 @@ async function bury(
   connection: TestConnection,
   queue: string,
   message: { readonly id: string; readonly task: string },
+  release: string | undefined,
 ): Promise<void> {
   const argsText = '[]' as JsonText;
   const kwargsText = '{}' as JsonText;
   const text = encodeTaskMessage({ ...message, queue, deliveryTag: message.id, argsText, kwargsText });
-  const letter = { reason: 'Poison', message: '3 workers died', at: new Date().toISOString(), text };
+  const letter = { reason: 'Poison', message: '3 workers died', at: new Date().toISOString(), release, text };
   await brokerKeysOf(connection).lpush(`arp:dead:${queue}`, JSON.stringify(letter));
 }
 

@@ -154,7 +154,7 @@ describe('a user with one namespace', () => {
     const page = await open('#/');
     for (const name of objectPages) {
       await visit(page, name, { namespace: 'other' });
-      await expectText(page, /You may not see this.*in the namespace "other"/);
+      await expectText(page, /You may not see this.*in the namespace "?other/);
     }
   });
 

@@ -69,7 +69,7 @@ describe("one click from the dashboard's first page shows", () => {
     const page = await open('#/');
     await page.route('**/pods/cpu-1/log*', (route) => route.fulfill({ body: lab.worker.output() }));
     const { line, traceback } = await whyDidItFail(page, /^make_thumbnail2×/);
-    expect(line).toMatch(/^make_thumbnail 2× TypeError/);
+    expect(line).toMatch(/^make_thumbnail 2× shop · TypeError/);
     expect(traceback).toContain('page-tasks.ts');
     await page.getByText(/reading the image/).waitFor();
     await page.getByRole('button', { name: 'Send all 2 again' }).click();
@@ -102,7 +102,7 @@ test.runIf(folder !== undefined)(
   "the dashboard's overview renders failures, running tasks and slowdowns for the documentation's screenshot",
   async () => {
     const page = await open('#/', 'editor', { viewport: { width: 1360, height: 720 } });
-    for (const text of [/unknown format/, /^in cpu-1/, /× slower/]) await page.getByText(text).waitFor();
+    for (const text of [/unknown format/, /^shop · in cpu-1/, /× slower/]) await page.getByText(text).waitFor();
     await page.screenshot({ path: `${folder ?? ''}/dashboard-overview.png` });
   },
 );

@@ -141,3 +141,10 @@ test.each([
     );
   },
 );
+
+test("the list of a schedule's runs leaves out those of a schedule with a similar name", () => {
+  const rows = ['report', 'report-eu'].map((name) =>
+    row(`${name}-1`, { labels: [`arpeggio.dev/cron-workflow=${name}`] }),
+  );
+  expect(filterWorkflows(rows, { searchText: '', schedule: 'report' }).rows).toEqual([rows[0]]);
+});

@@ -4,18 +4,19 @@ import type { SignalStatus, WaitingFor, WorkflowStatus } from '#core/resources/w
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { signalTitleOf } from '#core/why/runs/why-signal.ts';
 import { useMayChange } from '../../connection/session.ts';
+import { reloadAll } from '../../connection/use-remote.ts';
 import { RelativeTime } from '../../parts/relative-time.tsx';
 import { StateIcon } from '../../parts/state-icon.tsx';
 import { SignalForm } from './signal-form.tsx';
 
-export function RunSignals({ workflow, reload }: { readonly workflow: Workflow; readonly reload: () => void }) {
+export function RunSignals({ workflow }: { readonly workflow: Workflow }) {
   const { waitingFor = [], signals = [] } = workflow.status ?? {};
   const maySignal = useMayChange('signals', workflow.metadata.namespace);
   // The form keeps the wait for which it was opened, even if the run moves on to another pass meanwhile.
   const [chosen, setChosen] = useState<WaitingFor>();
   const close = (): void => {
     setChosen(undefined);
-    reload();
+    reloadAll();
   };
   const rows = waitingFor.map((awaited) => (
     <li key={signalTitleOf(awaited)}>

@@ -1,6 +1,8 @@
 // The dialog that sends a signal to a run with the user's own token, so that Kubernetes names the user as its sender.
 import { useState, type SyntheticEvent } from 'react';
 import { defined } from '#core/base/defined.ts';
+import { jsonIn } from '#core/base/json-fields.ts';
+import { shorten } from '#core/base/truncate.ts';
 import type { SignalFields } from '#core/resources/queue-contents/signal.ts';
 import type { Parameter } from '#core/resources/templates/parameters.ts';
 import { runnableSpec } from '#core/resources/templates/template-steps.ts';
@@ -8,6 +10,7 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.t
 import type { WaitingFor } from '#core/resources/workflow/workflow-status.ts';
 import { signalCommand, signalTitleOf } from '#core/why/runs/why-signal.ts';
 import { shellQuote } from '#core/why/suggested-commands.ts';
+import { valueOfTyped } from '#core/workflow/signals/signal-request.ts';
 import { Dialog, actionStatus } from '../../actions/action-buttons.tsx';
 import { describeFailedAction } from '../../connection/problem.ts';
 import { dataPath, request } from '../../connection/request.ts';
@@ -37,7 +40,7 @@ export function SignalForm({ workflow, awaited, close }: SignalFormProps) {
   const [note, setNote] = useState('');
   const [problem, setProblem] = useState('');
   const [isBusy, setBusy] = useState(false);
-  const valueField = valueFieldOf(workflow, awaited);
+  const valueField = valueFieldOf(workflow, awaited, text ?? '');
   const answer = defined({ text: text === valueField.default ? undefined : text, note: note || undefined });
   const send = (sent: Answer, event?: SyntheticEvent): void => {
     event?.preventDefault();
@@ -78,11 +81,20 @@ export function SignalForm({ workflow, awaited, close }: SignalFormProps) {
   );
 }
 
-function valueFieldOf({ spec }: Workflow, { path }: WaitingFor): Parameter {
+function valueFieldOf({ spec }: Workflow, { path }: WaitingFor, text: string): Parameter {
   const { type, enum: choices } = specPartAt(runnableSpec(spec as WorkflowSpec), path) as Partial<Parameter>;
   const isFree = type === undefined && choices === undefined;
-  const optional = isFree ? { default: '', description: 'Or any JSON. Without a value, the result is null.' } : {};
+  const optional = isFree ? { default: '', description: `Or any JSON. ${describeReading(text)}` } : {};
   return { name: 'Value', type: type ?? 'string', ...defined({ enum: choices }), ...optional };
+}
+
+/** Says how the data API will read the text, because an accepted signal cannot be corrected. */
+function describeReading(text: string): string {
+  if (text === '') return 'Without a value, the result is null.';
+  const json = valueOfTyped(text, undefined);
+  const value = jsonIn(json);
+  if (value === undefined) return 'This is not valid JSON, and will be refused.';
+  return `This will be read as ${typeof value === 'string' ? 'the text' : 'the JSON value'} ${shorten(json, 80)}`;
 }
 
 function commandOf({ metadata }: Workflow, awaited: WaitingFor, { text, note }: Answer): string {
