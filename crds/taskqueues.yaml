@@ -731,6 +731,10 @@ spec:
                     isRefused:
                       type: boolean
                       description: Whether the name was refused, because it reaches the keys of another namespace.
+                    virtualHost:
+                      description: A digest of RabbitMQ's address and virtual host. Empty if the broker is a Redis.
+                      type: string
+                      maxLength: 64
                   required:
                     - locations
                     - queueName

@@ -6,7 +6,7 @@ import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import type { CredentialSource } from '#io/kube/credentials.ts';
 import { openHealthServer } from '#io/process/health.ts';
-import { keysInSecret } from '#io/sealing/key-secret.ts';
+import { KeySecret } from '#io/sealing/key-secret.ts';
 import { SealKeys } from '#io/sealing/seal-keys.ts';
 import { mayShareIn } from '#operator/connections/connection-claims.ts';
 import { ConnectionRegistry } from '#operator/connections/connection-registry.ts';
@@ -65,7 +65,8 @@ export async function startDataApi({ kubeConfig, config, log }: DataApiOptions):
   );
   const gateway = new QueueGateway({ client, connections, watchNamespaces, sharedConnections, log });
   const postgres = config.historyUrl === undefined ? undefined : new PostgresHistory(config.historyUrl, config);
-  const sealKeys = new SealKeys(keysInSecret(client, config, 'Read'), Date.now);
+  const keySecret = new KeySecret(client, config);
+  const sealKeys = new SealKeys(() => keySecret.read(), Date.now);
   const served = servedResources({ client, gateway, postgres }, sealKeys);
   const stopping = new AbortController();
   let isReady = false;

@@ -9,7 +9,7 @@ import { processTimers } from '#io/process-timers.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { openTraces } from '#io/telemetry/open-traces.ts';
 import { PrometheusMetrics } from '#io/telemetry/prometheus.ts';
-import { keysInSecret } from '#io/sealing/key-secret.ts';
+import { KeySecret } from '#io/sealing/key-secret.ts';
 import { SealKeys } from '#io/sealing/seal-keys.ts';
 import type { Config } from './config.ts';
 import { whileCertain } from './control/leader-clients.ts';
@@ -52,27 +52,28 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   const stopping = new AbortController();
   const { signal } = stopping;
   const { reflectors, synced, running } = openReflectors(client, { config, log, signal, telemetry: metrics });
+  const { nowMs } = systemClock;
+  const keySecret = new KeySecret(client, config);
+  const sealKeys = new SealKeys((held) => keySecret.readAndRepair(held, log), nowMs);
   let isReady = false;
-  const ready = synced.then(() => (isReady = true));
+  const ready = Promise.all([synced, sealKeys.reload()]).then(() => (isReady = true));
+  const watchingKey = keySecret.watch(sealKeys, signal);
   const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady });
   let facts: TermFacts | undefined;
   let isCertain = (): boolean => false;
   // A leader that is cut off reports as a standby: its objects are stale, and an alert must tell that work waits.
   const reported = (): typeof facts => (isCertain() ? facts : undefined);
-  const { nowMs } = systemClock;
   const metricsServer =
     metrics === undefined || config.metricsPort === undefined
       ? undefined
       : await openMetricsServer({ port: config.metricsPort, metrics, reflectors, term: reported, nowMs });
   const events = new EventRecorder({ client, instance: config.podName, log });
-  const sealKeys = new SealKeys(keysInSecret(client, config, 'Write'), nowMs);
   const runtime = { sealKeys, nowMs, telemetry: metrics, tracing, timers: processTimers, ports: realPorts };
   const shared = { ...runtime, client, reflectors, events, log, config, onTerm: (now: typeof facts) => (facts = now) };
   const connected = (): ReadonlySet<string> => facts?.connections.namespaces() ?? new Set();
   const lead: Parameters<typeof runLeading>[0]['lead'] = async (term, leadership, partition) => {
     ({ isCertain } = leadership);
-    // The data API needs the key too, and cannot write it.
-    sealKeys.load().catch((err: unknown) => log.warn({ err }, 'cannot read the key for sealing arguments'));
+    if (sealKeys.whyMissing !== undefined) log.warn({}, sealKeys.whyMissing);
     const historyHealthOf = (namespace: string) => facts?.historyMonitor.healthOf(namespace);
     void runHeartbeats({ ...shared, client: whileCertain(client, leadership), term, partition, historyHealthOf });
     const reporting = reportUnfinishedWork({ ...shared, term, partition, factsOfTerm: () => facts });
@@ -88,7 +89,7 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
       stopping.abort(new Error('the operator is stopping'));
       if (isReady) await leading;
       await running;
-      await Promise.all([client.close(), health.close(), metricsServer?.close(), tracing?.close()]);
+      await Promise.all([client.close(), watchingKey, health.close(), metricsServer?.close(), tracing?.close()]);
     },
   };
 }

@@ -21,11 +21,14 @@ export interface SealTarget {
   readonly part: 'spec' | 'status';
 }
 
+/** The key for sealing, and then earlier ones. */
+export type Keys = readonly [Buffer, ...Buffer[]];
+
 /**
- * Reads the keys, the one for sealing first. `inUse` is that key as of the previous read. Throws `SealKeyUnavailable`
- * if there is none, and any other error if that is unknown.
+ * Reads the keys. `held` are those of the previous read. Throws `SealKeyUnavailable` if there is none, and any other
+ * error if that is unknown.
  */
-export type KeySource = (inUse: Buffer | undefined) => Promise<readonly [Buffer, ...Buffer[]]>;
+export type KeySource = (held: Keys | undefined) => Promise<Keys>;
 
 export class SealKeys {
   readonly #source: KeySource;
@@ -33,7 +36,8 @@ export class SealKeys {
   readonly #newNonce: (bytes: number) => Buffer;
   /** Every key that this process has read, by id. One that was replaced in the source still opens its values. */
   readonly #known = new Map<string, Buffer>();
-  #inUse: Buffer | undefined;
+  #held: Keys | undefined;
+  #whyMissing: string | undefined;
   #reading: { readonly key: Promise<Buffer>; readonly atMs: number } | undefined;
 
   /** Only the simulation, which must be deterministic, passes `newNonce`. */
@@ -41,6 +45,17 @@ export class SealKeys {
     this.#source = source;
     this.#nowMs = nowMs;
     this.#newNonce = newNonce;
+  }
+
+  /** Why the latest read found no key. Undefined if it found one, or if that is unknown. */
+  get whyMissing(): string | undefined {
+    return this.#whyMissing;
+  }
+
+  /** Reads the source now. Whoever needs a key next gets the error. */
+  async reload(): Promise<void> {
+    this.#reading = undefined;
+    await this.load().catch(() => undefined);
   }
 
   /** Resolves to the key for sealing. Throws what the source throws. */
@@ -87,19 +102,21 @@ export class SealKeys {
 
   async #read(): Promise<Buffer> {
     try {
-      const keys = await this.#source(this.#inUse);
+      const keys = await this.#source(this.#held);
       for (const key of keys) this.#known.set(idOf(key).toString('hex'), key);
-      return (this.#inUse = keys[0]);
+      this.#held = keys;
+      this.#whyMissing = undefined;
+      return keys[0];
     } catch (error) {
-      if (error instanceof SealKeyUnavailable) throw error;
-      if (this.#inUse !== undefined) return this.#inUse;
-      this.#reading = undefined;
+      if (error instanceof SealKeyUnavailable) this.#whyMissing = error.message;
+      else if (this.#held === undefined) this.#reading = undefined;
+      else return this.#held[0];
       throw error;
     }
   }
 }
 
-function idOf(key: Buffer): Buffer {
+export function idOf(key: Buffer): Buffer {
   return createHmac('sha256', key).update('seal key id').digest().subarray(0, ends.id);
 }
 

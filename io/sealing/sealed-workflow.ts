@@ -87,13 +87,13 @@ const openFailures = {
     reason: 'SealKeyMissing',
     message:
       "the arguments were sealed with a key that is not in the operator's key Secret; add that key from a backup " +
-      'to the Secret, or delete the Workflow and send the canvas again',
+      'to the Secret, or cancel the run and send the canvas again',
   },
   Rejected: {
     reason: 'Invalid',
     message:
-      'spec.celeryCanvas: holds arguments that were sealed for another Workflow or for other steps; to repeat a ' +
-      'run, use kubectl arpeggio resubmit',
+      'spec.celeryCanvas: holds arguments that were sealed for another namespace, name or steps; restore a backup ' +
+      'into a namespace of the original name, and repeat a run by resubmitting the unchanged Workflow there',
   },
 } as const satisfies Record<string, OpenFailure>;
 

@@ -183,7 +183,7 @@ export class CanvasIntake {
     if (waiting.length === 0) return [];
     const { queue, ports, inner } = pass;
     const remaining = {
-      workflows: Math.min(capacity.workflows, waiting.length),
+      workflows: this.#deps.sealKeys.whyMissing === undefined ? Math.min(capacity.workflows, waiting.length) : 0,
       isEngineFull: capacity.engineRuns <= 0,
     };
     const quota = remaining.workflows;

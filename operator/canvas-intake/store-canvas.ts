@@ -12,6 +12,7 @@ import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
+import { SealKeyUnavailable } from '#io/sealing/seal-keys.ts';
 import { createSealedWorkflow, recordCanvasWarnings } from '../canvas-runs/promotion-steps.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';
 import { readTemplates } from '../controllers/workflow-template/read-template.ts';
@@ -186,6 +187,7 @@ async function createWorkflow(reading: Accepted, context: StoreContext): Promise
     recordCanvasWarnings({ resource: resources.workflows, regarding: created }, warnings, deps);
     return undefined;
   } catch (error) {
+    if (error instanceof SealKeyUnavailable) createAttempts.delete(keyOf(wanted));
     if (isKubeError(error, 'AlreadyExists')) return checkExistingWorkflow(reading, context);
     if (isKubeError(error) && isPermanentRejection(error)) return rejectionOf(error);
     throw error;

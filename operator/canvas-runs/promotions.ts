@@ -42,8 +42,10 @@ export class Promotions {
     this.#hasWorkerDrivenRuns = hasWorkerDrivenRuns;
   }
 
+  /** Whether no Workflow can be created for now: the API server has refused one, or there is no key to seal it. */
   get areRefused(): boolean {
-    return this.#options.timers.nowMs() - this.#refusedAtMs < pauseAfterRefusalMs;
+    const { timers, sealKeys } = this.#options;
+    return timers.nowMs() - this.#refusedAtMs < pauseAfterRefusalMs || sealKeys.whyMissing !== undefined;
   }
 
   /** The number of runs that are being promoted. */

@@ -41,9 +41,16 @@ export function judgeTakesCanvases(
   { canvases, paused }: Pick<TaskQueueSpec, 'canvases' | 'paused'>,
   hold: CanvasQueueLimitState | undefined,
   waiting: number | undefined,
+  whyKeyMissing?: string,
 ): Verdict | undefined {
   if (canvases === undefined) return undefined;
   if (paused === true) return verdict('False', 'Paused', 'spec.paused is true');
+  if (whyKeyMissing !== undefined)
+    return verdict(
+      'False',
+      'SealKeyMissing',
+      `canvases get no Workflow, and those with a limit wait: ${whyKeyMissing}`,
+    );
   if (hold === undefined || waiting === undefined) return undefined;
   const { bound, isSearchIncomplete } = hold;
   // Runs that wait for the operator's memory have already left the queue.

@@ -39,6 +39,8 @@ export interface OpenConnection extends OpenBroker {
   readonly results: Redis;
   /** Redis' `run_id`. Equal to `brokerRunId` exactly when broker and results are one server, whatever their databases. */
   readonly resultsRunId: string;
+  /** With RabbitMQ, a digest of its full DNS name, port and virtual host, which is the same in all namespaces. */
+  readonly virtualHost?: string | undefined;
   /** The namespace's claims on the Redis databases. Absent if no other namespace can use them. */
   readonly claims?: {
     readonly locations: readonly KeyLocation[];

@@ -1,8 +1,10 @@
 // Opens the broker and the result backend that a connection Secret names. `ConnectionSupervisor` calls this for every
 // attempt to connect.
+import { hash } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
+import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import { formatRedisServer, type RedisAddress } from '#core/connection/redis-address.ts';
 import { RedisLocation } from '#core/connection/redis-location.ts';
 import type { KeyLocation } from '#core/resources/task-queue/queue-claim.ts';
@@ -85,6 +87,7 @@ export async function openConnection(
     settings,
     ...ofSecret,
     namespaceUid: cluster,
+    virtualHost: settings.amqp && (await virtualHostOf(ref, settings.amqp)),
     claims: new ConnectionClaims(sides, { namespace: ref.namespace, uid: cluster ?? '' }),
     queueClaims: settings.amqp === undefined ? await openQueueClaims(ref, broker.value, rules) : undefined,
     evictions: new ConnectionEvictions(sides),
@@ -147,6 +150,12 @@ async function keyLocationOf({ namespace }: ConnectionRef, side: Side, { info }:
   // A proxy may report a placeholder, which would make different servers look like one.
   const [id = ''] = /^(?!0+$)[0-9a-f]{40}$/.exec(info.get('run_id') ?? '') ?? [];
   return { server: formatRedisServer({ ...address, host }), id, db: address.db, prefix: recordedPrefix };
+}
+
+async function virtualHostOf({ namespace }: ConnectionRef, address: AmqpAddress): Promise<string> {
+  const name = `${await fullNameOf(address, namespace)}:${address.port}/${address.vhost}`;
+  // The address may contain a part of a password (`isAmbiguousUrl`).
+  return hash('sha256', name).slice(0, 16);
 }
 
 async function fullNameOf({ host, search }: Pick<RedisAddress, 'host' | 'search'>, namespace: string): Promise<string> {

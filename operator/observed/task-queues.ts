@@ -1,11 +1,13 @@
 // Lookups and accessors for TaskQueues in the watch cache. A queue's wire name is its name in the broker:
 // `spec.queueName`, or by default the name of the TaskQueue.
+import { mergeNamespaceGroups } from '#core/partitions/assign-namespaces.ts';
 import { largeValueThresholdOf } from '#core/resources/task-queue/large-values.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { RoutedQueue } from '#core/routing/route-table.ts';
 import type { KubeObject } from '#io/kube/object.ts';
+import type { Config } from '../config.ts';
 import { queueRefusalOf, type ConnectionRef, type OpenConnection } from '../connections/connection-state.ts';
-import { connectionGroup, movedGroup, wireGroup } from './object-groups.ts';
+import { connectionGroup, movedGroup, queueNameGroup, wireGroup } from './object-groups.ts';
 import type { Reflectors } from './reflectors.ts';
 
 /** The TaskQueues that use a connection. */
@@ -30,6 +32,21 @@ export function queuesOnWire(
   queueName: string,
 ): readonly TaskQueue[] {
   return taskQueues.group(wireGroup(ref, queueName));
+}
+
+/**
+ * The TaskQueues with this wire name that may use the same keys of a Redis as this namespace: its own, and those of its
+ * group in `sharedConnections`. One operator serves all of these, so it knows their connections.
+ */
+export function namesakesInGroup(
+  { reflectors, config }: { readonly reflectors: Reflectors; readonly config: Pick<Config, 'sharedConnections'> },
+  namespace: string,
+  queueName: string,
+): readonly TaskQueue[] {
+  const group = mergeNamespaceGroups(config.sharedConnections)(namespace);
+  return reflectors.taskQueues
+    .group(queueNameGroup(queueName))
+    .filter((each) => group.includes(each.metadata.namespace));
 }
 
 /** The queue's name in the broker. */

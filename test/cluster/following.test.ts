@@ -49,7 +49,7 @@ beforeAll(async () => {
   for (const image of [operator!, server!, ...releases]) await cluster.loadImage(image);
   await shell(`kubectl run redis --image=${REDIS_IMAGE} --port=6379 --expose --command -- redis-server --save '' --protected-mode no
     ${cluster.helm} install arpeggio ${REPOSITORY}/charts/arpeggio -n arpeggio-system --create-namespace --wait \
-      --timeout 10m --set 'replicas=1,rootAndHostPathNamespaces={listed}'
+      --timeout 10m --set 'rootAndHostPathNamespaces={listed}'
     kubectl wait --for=condition=Ready --timeout=5m pod/redis`);
   const host = await shell('kubectl get pod redis -o jsonpath={.status.podIP}');
   redis = new Redis({ host: host.trim(), retryStrategy: () => null });

@@ -47,7 +47,7 @@ beforeAll(async () => {
     kubectl create quota team -n plain --hard=requests.cpu=8,limits.memory=16Gi
     kubectl run redis --image=${REDIS_IMAGE} --port=6379 --expose --command -- redis-server --save '' --requirepass ${PASSWORD}
     ${cluster.helm} install arpeggio ${REPOSITORY}/charts/arpeggio -n arpeggio-system --wait --timeout 10m \
-      --set 'replicas=1,shareProcessNamespace=false,podLabels.team=ops,allowedPodLabels={team}' \
+      --set 'shareProcessNamespace=false,podLabels.team=ops,allowedPodLabels={team}' \
       --set redis.enabled=true,redis.image=${REDIS_IMAGE},redis.podLabels.team=ops
     kubectl wait --for=condition=Ready --timeout=5m pod/redis`);
   const host = await shell('kubectl get pod redis -o jsonpath={.status.podIP}');

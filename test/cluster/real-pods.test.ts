@@ -24,6 +24,7 @@ import { testNewPassword } from './new-password.ts';
 import { testGpuPools, testPoolFields } from './pool-fields.ts';
 import { testKeptDeadLetters, testQueueContents } from './queue-contents.ts';
 import { testQueueFields } from './queue-fields.ts';
+import { testSameNames } from './same-names.ts';
 import { openSite, type Site } from './site.ts';
 import { openStage, type Stage } from './stage.ts';
 import { testWaits } from './waits.ts';
@@ -115,6 +116,7 @@ withArpeggio('on both nodes', () => {
   if (isFullRun) lane('why tasks wait', () => testWaits(labOf('waits')));
   lane('the examples', () => testExamples(labOf('examples')));
   lane('pools with GPUs', () => testGpuPools(tidyLabOf('gpus')));
+  lane('namespaces with the same names', () => testSameNames(['twin-a', 'twin-b'].map(labOf)));
   lane('the manual', () => testCeleryPage(celeryApp));
   if (!isFullRun) return;
   lane('large values', () => testLargeValues(labOf('on-volume'), labOf('in-bucket')));

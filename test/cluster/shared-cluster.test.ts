@@ -222,7 +222,7 @@ test('twelve broker connections in a dead DNS zone report a DNS failure, and del
 
 test("a second Helm release of Arpeggio does not take over the first release's APIService, and warns that another release serves it", async () => {
   const { uid } = (await read(apiService)).metadata;
-  const values = 'crds.install=false,watchNamespaces={staging},replicas=1,dataApi.replicas=1,dashboard.enabled=false';
+  const values = 'crds.install=false,watchNamespaces={staging},dataApi.replicas=1,dashboard.enabled=false';
   const warning = 'another release serves the data API';
   expect(await install('staging', 'staging', values)).toContain(warning);
   await expect

@@ -10,7 +10,7 @@ const locationSchema = z
   })
   .describe('A database and key prefix of a Redis server.');
 
-// Every field is required, because a merge patch would keep one that is left out.
+// Every field is always written, because a merge patch would keep one that is left out.
 export const queueClaimSchema = z.strictObject({
   locations: z.array(locationSchema).max(2).describe('What the connection has claimed, first for the broker.'),
   queueName: z
@@ -18,6 +18,11 @@ export const queueClaimSchema = z.strictObject({
     .max(253)
     .describe('The name that the queue uses in the first location. Empty if it was refused, or is in RabbitMQ.'),
   isRefused: z.boolean().describe('Whether the name was refused, because it reaches the keys of another namespace.'),
+  virtualHost: z
+    .string()
+    .max(64)
+    .exactOptional()
+    .describe("A digest of RabbitMQ's address and virtual host. Empty if the broker is a Redis."),
 });
 
 export type KeyLocation = z.output<typeof locationSchema>;

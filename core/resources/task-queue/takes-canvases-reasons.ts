@@ -11,7 +11,8 @@ export const takesCanvasesReasons = {
   OperatorFull: 'Canvases from the queue are waiting until the operator has enough free memory.',
   WorkflowsForbidden:
     'Canvases are waiting in the queue, because a quota or a missing permission prevents creating their Workflows.',
+  SealKeyMissing: 'The operator has no key for sealing, so canvases get no Workflow, and those with a limit wait.',
 } as const;
 
 export type TakesCanvasesReason = keyof typeof takesCanvasesReasons;
-export type CanvasLimitReason = Exclude<TakesCanvasesReason, 'NoneHeld' | 'Paused'>;
+export type CanvasLimitReason = Exclude<TakesCanvasesReason, 'NoneHeld' | 'Paused' | 'SealKeyMissing'>;

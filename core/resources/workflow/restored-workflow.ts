@@ -58,10 +58,12 @@ function stateIn(marker: string, metadata: Workflow['metadata']): string | undef
   return name === metadata.name && uid !== metadata.uid ? state : undefined;
 }
 
-export function describeRestore(state: string, name: string): string {
+/** `whyUnopened` says why a sealed Workflow cannot be opened, which `resubmit` needs. */
+export function describeRestore(state: string, name: string, whyUnopened?: string): string {
   const was = state === '' ? 'may already have run' : state === runningState ? 'was running' : `had ended as ${state}`;
-  return (
-    `the workflow was restored from a backup and ${was} at the time of the backup, so it does not run again; to ` +
-    `run it: kubectl arpeggio resubmit ${name}`
-  );
+  const advice =
+    whyUnopened === undefined
+      ? `to run it: kubectl arpeggio resubmit ${name}`
+      : `it cannot be resubmitted: ${whyUnopened}`;
+  return `the workflow was restored from a backup and ${was} at the time of the backup, so it does not run again; ${advice}`;
 }

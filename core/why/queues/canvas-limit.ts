@@ -10,7 +10,8 @@ export function canvasLimitCause(queue: ObservedQueue): Cause | undefined {
   const { metadata, spec } = queue;
   const { status, reason, message } = conditionOf(queue, 'TakesCanvases') ?? {};
   if (status !== 'False' || reason === 'Paused') return undefined;
-  const sentence = `new canvases in TaskQueue ${metadata.name} have to wait: ${message}`;
+  const subject = `TaskQueue ${metadata.name}`;
+  const sentence = `${reason === 'SealKeyMissing' ? subject : `new canvases in ${subject} have to wait`}: ${message}`;
   if (reason !== 'MaxRunning')
     return { cause: 'CanvasQueueFull', sentence, command: listQueuesCommand(metadata.namespace) };
   const doubled = 2 * (spec.canvases?.maxRunning ?? Infinity);

@@ -1,5 +1,5 @@
-// Ends a Workflow that could never start, for example because no TaskQueue takes its first task, once it is cancelled
-// or its deadline has passed.
+// Ends a Workflow that could never start, for example because no TaskQueue takes its first task, or that cannot
+// continue without its key, once it is cancelled or its deadline has passed.
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './verdict.ts';
@@ -23,8 +23,9 @@ export interface NeverStarted {
   readonly why: { readonly reason: WorkflowReason; readonly message: string };
   readonly cancel: boolean;
   readonly deadlineMs?: number | undefined;
-  /** The time since it was created, or since it began to wait for a release. */
+  /** The time since it was created, began to wait for a release, or started. */
   readonly ageMs: number;
+  readonly hasStarted?: boolean;
 }
 
 /**
@@ -32,11 +33,12 @@ export interface NeverStarted {
  * but not while it waits for a permit of its limit. No handler runs, because nothing was ever sent, and there
  * may be no queue for handlers either.
  */
-export function endNeverStarted({ why, cancel, deadlineMs, ageMs }: NeverStarted): Verdict | undefined {
+export function endNeverStarted({ why, cancel, deadlineMs, ageMs, hasStarted }: NeverStarted): Verdict | undefined {
+  const action = hasStarted === true ? 'continue' : 'start';
   const end = (reason: WorkflowReason, when: string): Verdict => ({
     status: 'False',
     reason,
-    message: `${when} before it could start, and no handler was called: ${why.reason}: ${why.message}`,
+    message: `${when} before it could ${action}, and no handler was called: ${why.reason}: ${why.message}`,
   });
   const isMisconfigured = configurationReasons.has(why.reason);
   if (cancel && (isMisconfigured || why.reason === 'WaitingForLimit'))

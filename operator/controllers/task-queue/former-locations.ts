@@ -10,14 +10,14 @@ import { heldEtasIn, takenFromQueues } from '../../maintenance/depths/depth-read
 import { queueNameGroup } from '../../observed/object-groups.ts';
 import { podUidGroup } from '../../observed/reflectors.ts';
 import { poolsNaming } from '../../observed/serving-pools.ts';
-import { queuesOnWire, wireNameOf } from '../../observed/task-queues.ts';
+import { namesakesInGroup, queuesOnWire, wireNameOf } from '../../observed/task-queues.ts';
 import { isLivePod } from '../../observed/workers/pod-facts.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 import { MoveSchedule, type Consumer } from './move-schedule.ts';
 import { moveDeadLetters, moveWaitingTasks, sharesRecords, type OpenLocation } from './move-tasks.ts';
 
 export type FormerLocation = NonNullable<TaskQueueStatus['movedFrom']>[number];
-type Deps = Pick<ControllerDeps, 'connections' | 'reflectors' | 'depths' | 'log' | 'nowMs'>;
+type Deps = Pick<ControllerDeps, 'config' | 'connections' | 'reflectors' | 'depths' | 'log' | 'nowMs'>;
 
 /** How often the messages in a former location are moved and counted. */
 export const recountIntervalMs = 5_000;
@@ -119,19 +119,31 @@ async function targetOf(from: OpenLocation, queue: TaskQueue, deps: Deps): Promi
 
 /**
  * For each TaskQueue of any namespace with this name in its broker, whether it is the same queue. A failed connection
- * of another namespace does not count, or any tenant could stop the move.
+ * of another namespace does not count, or any tenant could stop the move. Any two namespaces can share a virtual host
+ * of RabbitMQ, also under different operators, so there the status of the TaskQueue decides.
  */
 function namesakesOf({ connection, queueName }: OpenLocation, deps: Deps): readonly ('Same' | 'Other' | 'Unknown')[] {
-  return deps.reflectors.taskQueues.group(queueNameGroup(queueName)).map(({ metadata: { namespace }, spec }) => {
-    const state = deps.connections.get({ namespace, name: spec.connection });
+  const inGroup = namesakesInGroup(deps, connection.ref.namespace, queueName);
+  return deps.reflectors.taskQueues.group(queueNameGroup(queueName)).map((queue) => {
+    if (!inGroup.includes(queue)) return compareVirtualHost(queue, connection);
+    const { namespace } = queue.metadata;
+    const state = deps.connections.get({ namespace, name: queue.spec.connection });
     if (state.state === 'Ready') return brokerOf(state.connection) === brokerOf(connection) ? 'Same' : 'Other';
     const isOwn = namespace === connection.ref.namespace && failureOf(state)?.reason !== 'ConnectionNotFound';
     return state.state === 'Opening' || isOwn ? 'Unknown' : 'Other';
   });
 }
 
-function brokerOf({ settings, rulesLocation, brokerRunId }: OpenConnection): string {
-  return settings.amqp === undefined ? rulesLocation : brokerRunId;
+function compareVirtualHost(queue: TaskQueue, { virtualHost }: OpenConnection): 'Same' | 'Other' | 'Unknown' {
+  if (virtualHost === undefined) return 'Other';
+  const recorded = queue.status?.claim?.virtualHost;
+  // Operators of 0.10.0 record none during an upgrade. Remove in 0.12.0.
+  if (recorded === undefined && conditionOf(queue, 'Ready')?.status === 'True') return 'Unknown';
+  return recorded === virtualHost ? 'Same' : 'Other';
+}
+
+function brokerOf({ virtualHost, rulesLocation }: OpenConnection): string {
+  return virtualHost ?? rulesLocation;
 }
 
 /** On Redis, a worker shows only by the messages that it holds. A pod that is stopping takes no more. */

@@ -8,12 +8,11 @@ import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import { stateForQueues, type ConnectionFailure, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
-import { queueNameGroup } from '../../observed/object-groups.ts';
-import { isLive, isOlder, wireNameOf } from '../../observed/task-queues.ts';
+import { isLive, isOlder, namesakesInGroup, wireNameOf } from '../../observed/task-queues.ts';
 import { recordsRoleOf, unreachableReasonOf } from '../../connections/to-connection-failure.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 
-type RulesDeps = Pick<ControllerDeps, 'connections' | 'depths' | 'reflectors'>;
+type RulesDeps = Pick<ControllerDeps, 'config' | 'connections' | 'depths' | 'reflectors'>;
 
 /** The readings that have been searched for orphaned rules. One search serves all queues of the connection. */
 const searchedReadings = new WeakSet<object>();
@@ -28,7 +27,7 @@ export async function storeRules(queue: TaskQueue, deps: RulesDeps): Promise<Con
   const state = stateForQueues(deps.connections.get(ref), [wireNameOf(queue)]);
   const reading = deps.depths.get(ref);
   if (state.state !== 'Ready' || reading?.rules === undefined) return undefined;
-  const hasQueue = (name: string): boolean => deps.reflectors.taskQueues.group(queueNameGroup(name)).length > 0;
+  const hasQueue = (name: string): boolean => namesakesInGroup(deps, ref.namespace, name).length > 0;
   const changes = changedRules(queue, reading, hasQueue);
   if (changes.has(wireNameOf(queue)) && hasOlderDuplicate(queue, state.connection.rulesLocation, deps))
     changes.delete(wireNameOf(queue));
@@ -52,14 +51,11 @@ export async function storeRules(queue: TaskQueue, deps: RulesDeps): Promise<Con
  * Removes the rules of a TaskQueue that was deleted or renamed. Reconciling another queue of the connection would do it
  * too (`changedRules`), but this change does not trigger that.
  */
-export async function dropRules(
-  deleted: TaskQueue,
-  { connections, reflectors }: Omit<RulesDeps, 'depths'>,
-): Promise<void> {
-  const state = connections.get(refOf(deleted));
+export async function dropRules(deleted: TaskQueue, deps: Omit<RulesDeps, 'depths'>): Promise<void> {
+  const state = deps.connections.get(refOf(deleted));
   const name = wireNameOf(deleted);
   if (state.state !== 'Ready' || trafficRulesOf(deleted.spec) === undefined) return;
-  if (reflectors.taskQueues.group(queueNameGroup(name)).length > 0) return;
+  if (namesakesInGroup(deps, deleted.metadata.namespace, name).length > 0) return;
   // If it fails, the rules stay until a TaskQueue of this connection is reconciled.
   await state.connection.broker.records.setRules(new Map([[name, undefined]])).catch(() => undefined);
 }
@@ -68,7 +64,7 @@ export async function dropRules(
 export function changedRules(
   queue: TaskQueue,
   { rules: stored = new Map() }: Pick<DepthReading, 'rules'>,
-  /** Whether any namespace has a TaskQueue with this broker queue name. Namespaces may share a broker. */
+  /** Whether a namespace that may share the broker has a TaskQueue with this broker queue name. */
   hasQueue: (name: string) => boolean,
 ): Map<string, TrafficRules | undefined> {
   const name = wireNameOf(queue);
@@ -90,7 +86,7 @@ function areStored(desired: TrafficRules | undefined, stored: StoredRules | unde
  * rules.
  */
 function hasOlderDuplicate(queue: TaskQueue, location: string, deps: RulesDeps): boolean {
-  return deps.reflectors.taskQueues.group(queueNameGroup(wireNameOf(queue))).some((other) => {
+  return namesakesInGroup(deps, queue.metadata.namespace, wireNameOf(queue)).some((other) => {
     if (!isLive(other) || !isOlder(other, queue)) return false;
     const state = deps.connections.get(refOf(other));
     return state.state === 'Ready' && state.connection.rulesLocation === location;

@@ -18,6 +18,7 @@ import {
   type ConnectionFailure,
   type ConnectionState,
   failureOf,
+  type OpenConnection,
   stateForQueues,
   queueRefusalOf,
 } from '../../connections/connection-state.ts';
@@ -81,7 +82,9 @@ export function createTaskQueueController(deps: ControllerDeps): ControllerSetup
         const stored = (await declarer.prepare(queue, deps)) ?? (await storeRules(queue, deps));
         const declared = declarer.findingsOf(queue, deps);
         const found = { claim, stored, declared, movedFrom: await formerLocations.drain(queue, deps) };
-        return requeueFor(found, await writer.write(queue, statusOf(queue, { ...deps, flows }, found)));
+        // No event says that the operator has a key again.
+        const forKey = deps.sealKeys.whyMissing === undefined ? undefined : { requeueAfterMs: retryIntervalMs };
+        return requeueFor(found, (await writer.write(queue, statusOf(queue, { ...deps, flows }, found))) ?? forKey);
       },
     },
     concurrency: 8,
@@ -152,7 +155,7 @@ function statusOf(
     flow: flows.get(ref, queueName),
     nowMs: nowMs(),
   });
-  const takes = judgeTakesCanvases(queue.spec, hold, numbers.waiting);
+  const takes = judgeTakesCanvases(queue.spec, hold, numbers.waiting, deps.sealKeys.whyMissing);
   const memory = deps.redisMemoryVerdicts.get(ref);
   const verdicts = [withValueStore(verdict, state), messagesKeptOf(queue, state, facts), takes, memory].filter(
     (each) => each !== undefined,
@@ -320,10 +323,15 @@ export async function claimQueue(
   const state = connections.get({ namespace: queue.metadata.namespace, name: queue.spec.connection });
   const name = wireNameOf(queue);
   if (state.state === 'Opening' && queue.status?.queueName === name) return queue.status.claim;
-  if (state.state !== 'Ready') return claimOf(queue);
-  const { claims, queueClaims } = state.connection;
+  return state.state === 'Ready' ? claimOn(state.connection, queue) : claimOf(queue);
+}
+
+async function claimOn(connection: OpenConnection, queue: TaskQueue): Promise<QueueClaim | undefined> {
+  const { claims, queueClaims, virtualHost = '' } = connection;
+  const name = wireNameOf(queue);
   if (claims === undefined) return undefined;
   if (queueClaims?.isAccepted(queue) === false) await queueClaims.check([name]);
-  const isRefused = queueRefusalOf(state.connection, name) !== undefined;
-  return { locations: [...claims.locations], queueName: isRefused || queueClaims === undefined ? '' : name, isRefused };
+  const isRefused = queueRefusalOf(connection, name) !== undefined;
+  const queueName = isRefused || queueClaims === undefined ? '' : name;
+  return { locations: [...claims.locations], queueName, isRefused, virtualHost };
 }

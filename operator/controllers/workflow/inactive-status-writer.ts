@@ -78,8 +78,8 @@ export class InactiveStatusWriter {
   }
 
   async #writeWaiting(workflow: CachedWorkflow, why: StartDelay, plan: Plan | undefined): Promise<Requeue | undefined> {
-    const { state, home } = workflow.status ?? {};
-    const end = home === undefined ? neverStartedStatus(workflow, why, this.#deps) : undefined;
+    const { state } = workflow.status ?? {};
+    const end = neverStartedStatus(workflow, why, this.#deps);
     const shape = plan && planShapeOf(plan);
     if (end !== undefined) return this.finish(workflow, { ...end, ...shape });
     const status = { ...waitingStatus(workflow, why, this.#deps), ...shape, ...why.status };

@@ -136,8 +136,9 @@ function onWorkflowChange(
     changed(key);
     // A search reads all live runs, and ended Workflows are deleted all the time. Deleting one of those leaves no new
     // orphan, because its run already counted as one.
-    if (object === undefined && previous !== undefined && isLive(previous))
-      orphanedRuns.searchSoon(nameOf(key).namespace);
+    // A Workflow that ends without its key leaves one too, because no driver has stopped its tasks.
+    const isLeft = object === undefined || (previous?.status?.state === 'SealKeyMissing' && !isLive(object));
+    if (isLeft && previous !== undefined && isLive(previous)) orphanedRuns.searchSoon(nameOf(key).namespace);
     recordIfDeleted(change, deps);
   });
 }

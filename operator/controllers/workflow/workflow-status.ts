@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { Plan } from '#core/canvas/plan.ts';
-import { restoredState, describeRestore } from '#core/resources/workflow/restored-workflow.ts';
+import { describeRestore } from '#core/resources/workflow/restored-workflow.ts';
 import { knownStatusOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
@@ -27,6 +27,7 @@ import {
 import { endNeverStarted } from '#core/workflow/status/never-started.ts';
 import { reportCause } from '#core/why/status-causes.ts';
 import type { RunObstacle } from '#core/workflow/status/verdict.ts';
+import { openWorkflow } from '#io/sealing/sealed-workflow.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { hasReserve } from '../../connections/connection-state.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
@@ -111,25 +112,33 @@ export function waitingStatus(
   };
 }
 
-/** The status of a Workflow that was restored from a backup. Undefined for any other. */
-export function restoredStatus(workflow: Workflow, deps: ReportDeps): WorkflowStatus | undefined {
-  const state = restoredState(workflow);
-  if (state === undefined) return undefined;
+/** The status of a Workflow that was restored from a backup, in which it had this state. */
+export async function restoredStatus(
+  workflow: Workflow,
+  state: string,
+  deps: ReportDeps & Pick<ControllerDeps, 'sealKeys'>,
+): Promise<WorkflowStatus> {
+  const opened = await openWorkflow(workflow, deps.sealKeys);
   const status = state === 'Succeeded' ? 'True' : 'False';
-  const message = describeRestore(state, workflow.metadata.name);
+  const message = describeRestore(state, workflow.metadata.name, opened.ok ? undefined : opened.error.message);
   return verdictStatus({ status, reason: 'Restored', message }, contextOf(workflow, deps), undefined);
 }
 
-/** The status of a Workflow that ends before it could start. Undefined while it may still start. */
+/** The status of a Workflow that ends before it could start, or without its key. Undefined while it keeps waiting. */
 export function neverStartedStatus(
   workflow: CachedWorkflow,
   why: Omit<StartDelay, 'againMs'>,
   deps: ReportDeps,
 ): WorkflowStatus | undefined {
-  const ageMs = deps.nowMs() - (why.sinceMs ?? Date.parse(workflow.metadata.creationTimestamp));
+  const { home, startedAt = '' } = workflow.status ?? {};
+  const hasStarted = home !== undefined;
+  // In any other case the engine resumes the run, and ends it with its handlers.
+  if (hasStarted && why.reason !== 'SealKeyMissing') return undefined;
+  const begunAtMs = (hasStarted && Date.parse(startedAt)) || undefined;
+  const ageMs = deps.nowMs() - (why.sinceMs ?? begunAtMs ?? Date.parse(workflow.metadata.creationTimestamp));
   const { cancel, deadlineMs } = keptSettingsOf(workflow);
-  const verdict = endNeverStarted({ why, cancel, deadlineMs, ageMs });
-  return verdict === undefined ? undefined : verdictStatus(verdict, contextOf(workflow, deps), undefined);
+  const verdict = endNeverStarted({ why, cancel, deadlineMs, ageMs, hasStarted });
+  return verdict === undefined ? undefined : verdictStatus(verdict, contextOf(workflow, deps), begunAtMs);
 }
 
 const noRun48 = '000000000000';

@@ -5,6 +5,7 @@ import { defined } from '#core/base/defined.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
+import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
@@ -190,8 +191,9 @@ export class WorkflowController implements Controller {
 
   async #begin(key: string, workflow: Workflow): Promise<Requeue | undefined> {
     if (this.#waitsForBurst(workflow)) return { requeueAfterMs: burstRecheckMs };
-    const restored = restoredStatus(workflow, this.#deps);
-    if (restored !== undefined) return this.#inactive.finish(workflow, restored);
+    const restored = restoredState(workflow);
+    if (restored !== undefined)
+      return this.#inactive.finish(workflow, await restoredStatus(workflow, restored, this.#deps));
     const pauseMs = this.#releases.pauseMsOf(workflow);
     if (pauseMs > 0) return { requeueAfterMs: pauseMs };
     if (awaitsTemplates(workflow.spec)) return this.#resolveTemplate(workflow);

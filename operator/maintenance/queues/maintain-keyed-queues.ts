@@ -4,7 +4,7 @@
 import { failureOf } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../depths/depth-reading.ts';
 import { keyedQueues } from '../depths/keyed-queues.ts';
-import { queueNameGroup } from '../../observed/object-groups.ts';
+import { namesakesInGroup } from '../../observed/task-queues.ts';
 import { isServedByPool } from '../../observed/diagnoses/unserved-queues.ts';
 import type { Job, JobDeps, JobScope } from '../job.ts';
 
@@ -57,7 +57,7 @@ export const maintainKeyedQueues: Job = (deps) => ({
  */
 function hasOrphanedRules(queue: string, reading: DepthReading, { connection }: JobScope, deps: JobDeps): boolean {
   if (reading.waiting.has(queue) || !keyedQueues(reading).has(queue)) return false;
-  const namesakes = deps.reflectors.taskQueues.group(queueNameGroup(queue));
+  const namesakes = namesakesInGroup(deps, connection.ref.namespace, queue);
   return namesakes.every(({ metadata: { namespace }, spec }) => {
     const state = deps.connections.get({ namespace, name: spec.connection });
     if (state.state === 'Ready') return state.connection.rulesLocation !== connection.rulesLocation;

@@ -1,7 +1,7 @@
 // What keeps Helm from destroying work: the refusals of a hook Workflow, of an uninstall and of a rollback.
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { V1Pod } from '@kubernetes/client-node';
+import type { V1Pod, V1Secret } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { startApiCluster, type ApiCluster } from '../../../tools/cluster/api-level.ts';
 import { tryCommand } from '../../../tools/cluster/command.ts';
@@ -16,6 +16,7 @@ import { brokerKeysOf } from '../../support/redis/clients.ts';
 import { inFullRun } from '../../support/vitest/full-run.ts';
 
 const chart = join(REPOSITORY, 'charts/arpeggio');
+const keySecret = `${operatorName}-key`;
 const patiently = { timeout: 60_000 };
 /** No node takes the pods, so the test runs the operator and the hook itself, with their account. */
 const values = 'dataApi.enabled=false,dashboard.enabled=false,nodeSelector.no=node,watchNamespaces={shop}';
@@ -35,6 +36,16 @@ describe.each([{ version: 4 }, ...inFullRun({ version: 3 })])('with Helm $versio
     (JSON.parse((await ofArpeggio('history arpeggio -o json')).stdout) as object[]).at(-1);
   const patch = (object: string, spec: object) =>
     kubectl(['patch', object, '-n', 'shop', '--type=merge', '-p', JSON.stringify({ spec })]);
+  const start = async () => {
+    const operatorEnvironment = {
+      ARPEGGIO_WORKER_IMAGE: 'worker',
+      ARPEGGIO_WATCH_NAMESPACES: 'shop',
+      ARPEGGIO_LEASE_NAME: operatorName,
+    };
+    const started = await startTestOperator({ kubeconfigPath, operatorEnvironment });
+    onTestFinished(() => started.stop());
+    return started;
+  };
 
   beforeAll(async () => {
     [cluster, server] = await Promise.all([startApiCluster(), startRedis()]);
@@ -120,17 +131,43 @@ describe.each([{ version: 4 }, ...inFullRun({ version: 3 })])('with Helm $versio
     await expect.poll(stored, patiently).toBe(' ');
   }, 480_000);
 
+  test('the operator may create its key Secret by server-side apply, and no other Secret in any way', async () => {
+    const asOperator = kubectlOf(cluster, kubeconfigPath);
+    const secretNamed = (name: string) =>
+      JSON.stringify({ apiVersion: 'v1', kind: 'Secret', metadata: { name, namespace: operatorNamespace } });
+    const apply = ['apply', '--server-side', '--validate=false', '-f', '-'];
+    for (const name of ['other', keySecret])
+      expect(await asOperator.refused(['create', '--validate=false', '-f', '-'], secretNamed(name))).toContain(
+        'cannot create',
+      );
+    expect(await asOperator.refused(apply, secretNamed('other'))).toContain('cannot patch');
+    const watch = `/api/v1/namespaces/${operatorNamespace}/secrets?watch=true&timeoutSeconds=1`;
+    expect(await asOperator.refused(['get', '--raw', watch])).toContain('cannot watch');
+  });
+
+  test('the operator restores its keys after an upgrade by replacement and after a deletion, and Helm still owns the Secret', async () => {
+    const operator = await start();
+    const path = `/api/v1/namespaces/${operatorNamespace}/secrets/${keySecret}`;
+    const read = async () => (await cluster.api.call('GET', path)).body as V1Secret;
+    const keys = async () => Object.values((await read()).data ?? {});
+    const upgrade = (flags: string) => ofArpeggio(`upgrade arpeggio ${chart} --set ${values} ${flags}`);
+    expect(await upgrade('--set commonLabels.build=one')).toMatchObject({ code: 0 });
+    const { metadata: before, data } = await read();
+    await cluster.api.expect('DELETE', path);
+    await expect.poll(keys, patiently).toEqual([data?.['key']]);
+    expect((await read()).metadata).toMatchObject({ labels: before?.labels, annotations: before?.annotations });
+    expect(await upgrade('--set commonLabels.build=two')).toMatchObject({ code: 0 });
+    await operator.stop();
+    expect(await read()).toMatchObject({ metadata: { labels: { build: 'two' } }, data });
+
+    await cluster.api.call('PATCH', path, { data: { restored: 'a2V5' } }, 'application/merge-patch+json');
+    await start();
+    expect(await upgrade(version === 3 ? '--force' : '--force-replace --server-side=false')).toMatchObject({ code: 0 });
+    await expect.poll(keys, patiently).toEqual(['a2V5', data?.['key']]);
+    expect((await read()).data).not.toHaveProperty('restored');
+  }, 480_000);
+
   test('an uninstall is refused while work needs the operator or is not known, and leaves the release deployed', async () => {
-    const start = async () => {
-      const operatorEnvironment = {
-        ARPEGGIO_WORKER_IMAGE: 'worker',
-        ARPEGGIO_WATCH_NAMESPACES: 'shop',
-        ARPEGGIO_LEASE_NAME: operatorName,
-      };
-      const started = await startTestOperator({ kubeconfigPath, operatorEnvironment });
-      onTestFinished(() => started.stop());
-      return started;
-    };
     const report = `/api/v1/namespaces/${operatorNamespace}/configmaps/${operatorName}-work`;
     const untilReported = (data: object | undefined) =>
       expect

@@ -1,9 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { parsePartitions } from '#core/partitions/partitions-codec.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
+import type { KubeObject } from '#io/kube/object.ts';
+import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { freePort } from '../../../tools/cluster/free-port.ts';
 import { withBroker, withPort, type TestConnection } from '../../support/connection.ts';
+import { operatorName, operatorNamespace } from '../../support/kubernetes/chart.ts';
 import { objectPath, readObject, untilCondition } from '../../support/kubernetes/conditions.ts';
 import { openTestNamespace } from '../../support/kubernetes/namespace.ts';
 import { openFaultyProxy } from '../../support/network/faulty-proxy.ts';
@@ -234,5 +238,59 @@ describe('a TaskQueue that changes its location', () => {
     await lab.cluster.api.expect('DELETE', `/api/v1/namespaces/${namespace}/secrets/fading`);
     await expect.poll(() => statusOf('faded'), patiently).not.toHaveProperty('movedFrom');
     proxy.close();
+  });
+});
+
+describe('with two operators, and the same queue names in a namespace of each', () => {
+  const others = ['team-a', 'team-b'];
+  let second: RunningOperator;
+  const ownersOf = async (): Promise<ReadonlySet<string | undefined>> => {
+    const path = `/apis/coordination.k8s.io/v1/namespaces/${operatorNamespace}/leases/${operatorName}`;
+    const { metadata } = (await lab.cluster.api.expect('GET', path)) as KubeObject;
+    const { owners, moves } = parsePartitions(metadata.annotations?.[partitionsAnnotation] ?? '');
+    return new Set(moves.size > 0 ? [] : [namespace, ...others].map((each) => owners.get(each)));
+  };
+
+  beforeAll(async () => {
+    second = await startTestOperator(lab.chart, { environment: { ARPEGGIO_POD_NAME: 'second-operator' } });
+    for (const [at, name] of others.entries()) {
+      const own = lab.redis.connection(at + 1);
+      const space = await openTestNamespace(lab.cluster.api, name, own);
+      const secret = { metadata: { name: 'rabbit' }, type: 'arpeggio.dev/connection' };
+      const stringData = withBroker(own, rabbit.url);
+      await lab.cluster.api.expect('POST', `/api/v1/namespaces/${name}/secrets`, { ...secret, stringData });
+      for (const queue of ['celery', 'celery-rabbit', 'keyed']) await space.create('TaskQueue', queue, {});
+      await space.create('TaskQueue', name, { connection: 'rabbit' });
+      await untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace: name, name, reason: 'Ready' });
+    }
+    await expect.poll(async () => (await ownersOf()).size, patiently).toBe(2);
+  });
+  afterAll(() => second.stop());
+
+  test.each([
+    { name: 'celery', connection: 'arpeggio' },
+    { name: 'celery-rabbit', connection: 'rabbit' },
+  ])('a renamed queue takes its tasks along: $connection', async ({ name, connection }) => {
+    await openQueue(name, { connection });
+    await send(connection, name, [amqpMessage(name, 'moves').text]);
+    await change(name, { queueName: `${name}-new` });
+    await untilStatus(name, { queueName: `${name}-new`, waiting: 1, movedFrom: [{ waiting: 0 }] });
+  });
+
+  test.each(others)('a renamed queue leaves its tasks to %s, which has it in the same virtual host', async (name) => {
+    await openQueue(name, { connection: 'rabbit' });
+    await send('rabbit', name, [amqpMessage(name, 'stays').text]);
+    await change(name, { queueName: `${name}-new` });
+    await untilStatus(name, { queueName: `${name}-new`, waiting: 0 });
+    expect(await statusOf(name)).not.toHaveProperty('movedFrom');
+    expect(await takeAll('rabbit', name)).toHaveLength(1);
+  });
+
+  test('the parked tasks of a deleted TaskQueue return to its queue', async () => {
+    await openQueue('keyed', { perKey: { key: 'kwargs.tenant' } });
+    await send('arpeggio', 'keyed', [amqpMessage('keyed', 'parked').text]);
+    await expect.poll(() => lab.brokerKeys.llen('keyed'), patiently).toBe(0);
+    await lab.cluster.api.expect('DELETE', objectPath('TaskQueue', namespace, 'keyed'));
+    await expect.poll(() => lab.brokerKeys.llen('keyed'), patiently).toBe(1);
   });
 });

@@ -276,6 +276,22 @@ describe('the runs that an app has sent', () => {
     const args = ['get', 'unsealedworkflow', names.workflow, '-n', 'thief'];
     expect(await kubectlOf(lab.cluster).refused(args)).toContain('sealed for another');
   });
+
+  test('say in their status and to resubmit that a restore needs a namespace of the original name', async () => {
+    const { apiVersion, kind, spec } = await workflowNamed(names.workflow);
+    const other = await openTestNamespace(lab.cluster.api, 'drill', lab.redis.connection(2));
+    const metadata = { name: names.workflow, labels: { 'velero.io/restore-name': 'drill' } };
+    await kubectlOf(lab.cluster)(
+      ['create', '-n', 'drill', '-f', '-'],
+      stringifyJson({ apiVersion, kind, metadata, spec }),
+    );
+    const advice = 'restore a backup into a namespace of the original name';
+    const message = async () => (await other.workflowStatus(names.workflow)).conditions?.[0]?.message;
+    await expect.poll(message).toContain(advice);
+    expect(await message()).not.toContain('kubectl arpeggio resubmit');
+    const plugin = pluginOf(lab.cluster, await buildPlugin());
+    expect((await plugin('resubmit', names.workflow, '-n', 'drill')).stderr).toContain(advice);
+  });
 });
 
 test.each(['objects', 'patient'])(

@@ -10,7 +10,7 @@ import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spe
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { redactPastWorkflow } from '#data-api/contents/redacted-runs.ts';
 import { sealedOutlineOf } from '#io/compression/packed-canvas.ts';
-import { keysInSecret } from '#io/sealing/key-secret.ts';
+import { KeySecret } from '#io/sealing/key-secret.ts';
 import { SealKeys } from '#io/sealing/seal-keys.ts';
 import { openWorkflow, sealResult, sealWorkflow } from '#io/sealing/sealed-workflow.ts';
 import { readCanvas } from '#operator/canvas-intake/read-canvas.ts';
@@ -133,8 +133,14 @@ describe("the operator's key", () => {
       if (method === 'PATCH') Object.assign(state.data, (JSON.parse(body) as typeof state).data);
       return Promise.resolve(JSON.stringify({ metadata: { name: 'key', namespace: 'system' }, data: state.data }));
     };
-    const start = () =>
-      new SealKeys(keysInSecret({ call } as never, { namespace: 'system' }, 'Write'), () => state.nowMs);
+    const start = () => {
+      const secret = new KeySecret({ call } as never, { namespace: 'system' });
+      const log = { warn: () => undefined } as never;
+      return new SealKeys(
+        (held) => secret.readAndRepair(held, log),
+        () => state.nowMs,
+      );
+    };
     return { state, start };
   }
 
@@ -147,14 +153,28 @@ describe("the operator's key", () => {
     expect(await start().open(sealed, target)).toEqual({ ok: true, value: 'text' });
   });
 
-  test('still seals while the API server is down, but not after its Secret was deleted', async () => {
+  test('returns as an earlier key when it is replaced, and an administrator can then remove it', async () => {
+    const { state, start } = openSecret();
+    const operator = start();
+    await operator.load();
+    const old = state.data['key'];
+    state.data = { key: 'bmV3' };
+    await operator.reload();
+    expect(Object.values(state.data)).toEqual(['bmV3', old]);
+    state.data = { key: 'bmV3' };
+    await operator.reload();
+    expect(state.data).toEqual({ key: 'bmV3' });
+  });
+
+  test('still seals while the API server is down or its Secret cannot be restored, unlike an operator that starts then', async () => {
     const { state, start } = openSecret();
     const operator = start();
     const sealed = await operator.seal('text', target);
     Object.assign(state, { status: 503, nowMs: 60_000 });
     await expect(operator.seal('text', target)).resolves.toBeTypeOf('string');
     Object.assign(state, { status: 404, nowMs: 120_000 });
-    await expect(operator.seal('text', target)).rejects.toThrow(
+    await expect(operator.seal('text', target)).resolves.toBeTypeOf('string');
+    await expect(start().seal('text', target)).rejects.toThrow(
       'the Secret system/arpeggio-operator-key has no usable key',
     );
     expect(await operator.open(sealed, target)).toEqual({ ok: true, value: 'text' });

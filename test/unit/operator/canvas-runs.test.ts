@@ -43,6 +43,7 @@ async function operate(store: MemoryCanvasRunStore, objects = new Map<string, ob
     isLeading: () => true,
     history: { addAll: () => undefined },
     log: console,
+    sealKeys: {},
     storeOn: () => Promise.resolve(store),
   } as unknown as CanvasRunOptions);
   opened.push(runs);

@@ -150,10 +150,11 @@ rules:
     resources: [configmaps]
     resourceNames: [{{ $name }}-work]
     verbs: [get, patch]
+  # To write the key back if its Secret is emptied or deleted. With a name, create allows only server-side apply.
   - apiGroups: [""]
     resources: [secrets]
     resourceNames: [{{ $name }}-key]
-    verbs: [get, patch]
+    verbs: [get, watch, create, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

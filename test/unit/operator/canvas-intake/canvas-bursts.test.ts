@@ -25,6 +25,7 @@ function operatorWith(canvases: object, otherQueue: object = {}) {
     canvasBursts: new CanvasBursts(),
     canvasQueueLimits: new Map(),
     depths: new Map(),
+    sealKeys: {},
     reflectors: { workflows: { get: () => workflow }, taskQueues: { group: () => [queue, { spec: otherQueue }] } },
     engines: { engines: () => [], find: nothing, rememberedRun: nothing },
     canvasRuns: { workflowAt: () => workflow, has: () => true, reserveQuota: (each: TaskQueue) => reserved.push(each) },

@@ -69,6 +69,7 @@ async function aCluster(waiting = 0) {
     engines: { engines: () => [], onOpen: () => undefined, reroute: () => 0, keepOnly: () => undefined },
     client: { call: () => Promise.resolve('{"metadata":{}}') },
     leadership: { isCertain: () => true },
+    sealKeys: {},
   } as unknown as ControllerDeps;
   for (const copy of [reflectors.taskQueues, reflectors.workflows]) Object.assign(copy, { adopt: () => undefined });
   Object.assign(reflectors.workflows, { whole: { peek: () => undefined } });

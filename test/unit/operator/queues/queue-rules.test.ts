@@ -52,6 +52,7 @@ test("namespaces that share a broker do not remove each other's stored queue set
     connections: { get: () => ({ state: 'Ready', connection }) },
     depths: { get: () => stored({ mail: '0 2 0' }) },
     reflectors: fakeReflectorsOf(all),
+    config: { sharedConnections: [['one', 'two']] },
   } as unknown as Parameters<typeof storeRules>[1];
   for (const each of all) expect(await storeRules(each, deps)).toBeUndefined();
   expect(written).toEqual([]);

@@ -142,7 +142,8 @@ test.each([
     const namesake = { metadata: { namespace: 'other', name: 'q' }, spec: { connection: 'arpeggio' } };
     const taskQueues = { group: (group: string) => (group === queueNameGroup('q') ? [namesake] : []) };
     const reflectors = { taskQueues, workerPools: { group: () => [] } };
-    const deps = { reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
+    const config = { sharedConnections: [['ml', 'other']] };
+    const deps = { config, reflectors, connections: { get: () => state }, depths: {} } as unknown as JobDeps;
     const attempt = vi.fn();
     const scope = { connection: { ref, rulesLocation: 'here' }, attempt, report: vi.fn() } as unknown as JobScope;
     const reading = { ...readingOf({}), waiting: new Map(), keyedQueues: new Set(['q']) };
