@@ -166,7 +166,7 @@ redis:
   imagePullPolicy: IfNotPresent
   # Namespaces that get a connection Secret named arpeggio for this Redis, each with an account that can access only its own keys.
   connectionNamespaces: []
-  password: "" # for both bundled servers; generated once if empty. Set it if you use Argo CD or helm template
+  password: "" # for both bundled servers; generated once if empty, and kept by an uninstall. Set it if you use Argo CD or helm template
   persistence:
     enabled: true
     size: 1Gi

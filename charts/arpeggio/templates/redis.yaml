@@ -12,6 +12,9 @@ metadata:
   labels:
     {{- include "arpeggio.labels" . | nindent 4 }}
     app.kubernetes.io/component: redis
+  annotations:
+    # Worker pods and the volume outlast an uninstall. A new password would lock those pods out with their tasks.
+    helm.sh/resource-policy: keep
 stringData:
   # The password of the administrator account. Each namespace gets its own account.
   password: {{ $password | quote }}

@@ -16,7 +16,7 @@ import { canvasClientIn, chain, nameOf } from '../../support/runs/canvas-client.
 import { startWorker } from '../../support/worker-process.ts';
 
 /** No node takes the chart's pods, so the test runs the operators itself, with their account. */
-const values = 'dataApi.enabled=false,dashboard.enabled=false,nodeSelector.no=node';
+const values = 'dataApi.enabled=false,dashboard.enabled=false,nodeSelector.no=node,redis.enabled=true';
 const operatorEnvironment = {
   ARPEGGIO_WORKER_IMAGE: 'worker',
   ARPEGGIO_LEASE_NAME: operatorName,
@@ -66,10 +66,15 @@ test('a sealed run and a run that waits for its release end after an uninstall w
     [false, 'WaitingForRelease'],
   ]);
 
+  const password = () =>
+    kubectl(`get secret/arpeggio-redis -n ${operatorNamespace} -o jsonpath={.data.password}`.split(' '));
+  const passwordOfWorkers = await password();
+
   // The pods stop after their account is gone, so they cannot release the Lease.
   await helm('uninstall arpeggio --no-hooks');
   await stopFirst();
   onTestFinished(await install('second'));
+  expect(await password(), "the chart's Redis still admits the workers that kept running").toBe(passwordOfWorkers);
   const worker = await startWorker({
     connection,
     tasks: join(REPOSITORY, 'test/integration/tasks'),
