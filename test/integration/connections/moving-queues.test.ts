@@ -6,6 +6,7 @@ import type { KubeObject } from '#io/kube/object.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { freePort } from '../../../tools/cluster/free-port.ts';
+import { until } from '../../../tools/cluster/kube-api.ts';
 import { withBroker, withPort, type TestConnection } from '../../support/connection.ts';
 import { operatorName, operatorNamespace } from '../../support/kubernetes/chart.ts';
 import { objectPath, readObject, untilCondition } from '../../support/kubernetes/conditions.ts';
@@ -263,7 +264,7 @@ describe('with two operators, and the same queue names in a namespace of each', 
       await space.create('TaskQueue', name, { connection: 'rabbit' });
       await untilCondition(lab.cluster.api, { kind: 'TaskQueue', namespace: name, name, reason: 'Ready' });
     }
-    await expect.poll(async () => (await ownersOf()).size, patiently).toBe(2);
+    await until('both operators serve some of the namespaces', 90_000, async () => (await ownersOf()).size === 2);
   });
   afterAll(() => second.stop());
 
