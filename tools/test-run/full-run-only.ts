@@ -3,6 +3,7 @@
 /** Test files that only the full run has, each with its subject. */
 export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/install/oldest-kubernetes.test.ts': 'the chart on the oldest Kubernetes that it accepts',
+  'test/integration/chart/reinstall.test.ts': 'runs that outlast an uninstall and a new installation',
   'test/integration/upgrades/going-back.test.ts': 'helm rollback to the last release, as the manual describes it',
   'test/cluster/pytorch.test.ts': 'the PyTorch example, locally and on real pods',
   'test/cluster/gpus.test.ts': "GPU pools on real pods, with NVIDIA's device plugin",

@@ -288,6 +288,7 @@ describe('with two operators, and the same queue names in a namespace of each', 
   });
 
   test('the parked tasks of a deleted TaskQueue return to its queue', async () => {
+    await lab.space.create('WorkerPool', 'keyed', { queues: ['keyed'], image: 'none', replicas: 0 });
     await openQueue('keyed', { perKey: { key: 'kwargs.tenant' } });
     await send('arpeggio', 'keyed', [amqpMessage('keyed', 'parked').text]);
     await expect.poll(() => lab.brokerKeys.llen('keyed'), patiently).toBe(0);
