@@ -11,8 +11,12 @@ export interface WorkDone {
 
 /** What a worker reports. */
 export interface WorkReport extends WorkDone {
-  /** Tasks that run now. */
+  /** Tasks that run now. A batch of single calls counts as one. */
   readonly running: number;
+  /** `workedMs` has the time of such a batch once. This is the same time for each of its further calls. */
+  readonly sharedMs?: number;
+  /** The smallest of the worker's `batchSizes`. Absent while its calls run alone. */
+  readonly batchSize?: number;
 }
 
 /** The size of the moving average, so that the mean follows the current tasks. */
@@ -31,6 +35,11 @@ export function addWork(known: WorkDone | undefined, more: WorkDone): WorkDone {
 export function workSince(before: WorkDone | undefined, now: WorkDone): WorkDone {
   if (before === undefined || now.ended < before.ended || now.workedMs < before.workedMs) return now;
   return { ended: now.ended - before.ended, workedMs: now.workedMs - before.workedMs };
+}
+
+/** The work in which each call of a batch has the whole time of that batch, as if it had a slot of its own. */
+export function workOfCalls({ ended, workedMs, sharedMs = 0 }: WorkReport): WorkDone {
+  return { ended, workedMs: workedMs + sharedMs };
 }
 
 /**

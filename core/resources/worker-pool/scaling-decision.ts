@@ -36,6 +36,12 @@ export const scalingDecisionSchema = z.strictObject({
         .exactOptional()
         .describe('Messages that workers had received and not finished. Absent when it was not known.'),
       slotsPerReplica: count().exactOptional().describe('How many tasks one pod runs at the same time.'),
+      batchSize: count()
+        .exactOptional()
+        .describe(
+          "How many single calls one worker slot runs as a batch, as the workers have reported from their tasks' " +
+            'options. slotsPerReplica includes it. Absent while calls run alone.',
+        ),
       tasksPerSlot: count()
         .exactOptional()
         .describe(

@@ -37,6 +37,9 @@ export interface LeaseReport extends StartupReport {
   readonly ended?: number;
   readonly workedMs?: number;
   readonly running?: number;
+  readonly sharedMs?: number;
+  /** By task, the largest batch of single calls. Absent while the worker's calls run alone. */
+  readonly batchSizes?: Readonly<Record<string, number>> | undefined;
 }
 
 /** Renews a worker's lease and the scores of its messages in kombu's key `unacked_index`. */

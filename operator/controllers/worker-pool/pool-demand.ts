@@ -8,6 +8,7 @@ import { defaultTargetWait } from '#core/resources/worker-pool/adaptive.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
 import { queueKey } from '#core/scaling/ahead/expected-work.ts';
+import { knownBatchSizeOf } from '#core/scaling/batch-size.ts';
 import type { ScalingSpec } from '#core/scaling/decide-replicas.ts';
 import { type Demand, sumDemand } from '#core/scaling/demand.ts';
 import { withoutEarlyMessages } from '#core/scaling/early-messages.ts';
@@ -43,8 +44,11 @@ export interface DemandSources {
   readonly dueFractions?: ReadonlyMap<string, number> | undefined;
 }
 
-/** Converts a pool's spec to the autoscaler's input. `taskMs` is the mean duration of its tasks, if known. */
-export function scalingSpecOf(pool: WorkerPool, taskMs?: number): ScalingSpec {
+/**
+ * Converts a pool's spec to the autoscaler's input. `taskMs` is the mean duration of its tasks, if known. Each call of a
+ * full batch counts as a slot.
+ */
+export function scalingSpecOf(pool: WorkerPool, taskMs?: number, batchSize = 1): ScalingSpec {
   const { spec } = pool;
   const { autoscaling } = spec;
   if (autoscaling === undefined) return { kind: 'Fixed', replicas: spec.replicas ?? 1 };
@@ -58,7 +62,7 @@ export function scalingSpecOf(pool: WorkerPool, taskMs?: number): ScalingSpec {
     ...(targetWait === undefined
       ? {}
       : { target: { waitMs: parseDurationMs(targetWait) ?? 0, ...defined({ taskMs }) } }),
-    slotsPerReplica: spec.concurrency,
+    slotsPerReplica: spec.concurrency * batchSize,
     scaleDownDelayMs: parseDurationMs(scaleDownDelay) ?? 0,
     idleTimeoutMs: idleTimeout === undefined ? undefined : parseDurationMs(idleTimeout),
     maxIdleMs: maxIdle === undefined ? undefined : parseDurationMs(maxIdle),
@@ -156,7 +160,7 @@ function divideAmongPools(own: ServingPool, pools: readonly ServingPool[], sourc
   );
   const queueNames = new Set(sharingPools.flatMap(({ queues }) => queues.queueNames));
   const poolCapacities = sharingPools.map(({ pool, queues }) => {
-    const tasksPerPod = pool.spec.concurrency * tasksPerSlotOf(pool, taskMsOf(pool));
+    const tasksPerPod = pool.spec.concurrency * knownBatchSizeOf(pool) * tasksPerSlotOf(pool, taskMsOf(pool));
     return {
       key: keyOf(pool),
       queues: queues.queueNames.filter((queue) => !skipsQueue({ pool, queues }, queue, sources)),

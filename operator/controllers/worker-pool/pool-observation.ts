@@ -320,8 +320,9 @@ function slotsOf(pods: readonly Pod[], { leases, cordoned, ejections }: DepthRea
   const hasNotReported = (pod: Pod): boolean => !leaseByPod.has(pod.metadata.uid ?? '') && podFactsOf(pod).isReady;
   if (pods.filter(isLivePod).some(hasNotReported)) return undefined;
   const poolLeases = pods.flatMap(({ metadata }) => leaseByPod.get(metadata.uid ?? '') ?? []);
-  // Tasks that a worker holds for later use no slot, although its lease counts them.
-  const busyOf = ({ busy, slots, room = slots }: WorkerLease): number => Math.min(busy, room);
+  // Tasks that a worker holds for later use no slot, although its lease counts them. A batch uses one.
+  const busyOf = ({ busy, slots, room = slots, done }: WorkerLease): number =>
+    Math.min(done?.batchSize === undefined ? busy : done.running, room);
   const busy = poolLeases.reduce((sum, lease) => sum + busyOf(lease), 0);
   const uncordoned = poolLeases.filter(
     ({ podUid }) => cordoned?.has(podUid) !== true && !isEjected(ejections?.get(podUid)),

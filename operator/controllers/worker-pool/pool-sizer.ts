@@ -6,6 +6,7 @@ import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { noForecast, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
 import { expectedWorkOf } from '#core/scaling/ahead/predicted-pods.ts';
 import type { Prediction } from '#core/scaling/ahead/prediction.ts';
+import { knownBatchSizeOf, reportedBatchSizeOf } from '#core/scaling/batch-size.ts';
 import { typicalStartMs } from '#core/scaling/pod-start-time.ts';
 import { withWindows } from '#core/scaling/scaling-windows.ts';
 import type { SizeDecision } from '#core/scaling/decide-pool-size.ts';
@@ -43,7 +44,9 @@ export class PoolSizer {
   factsOf(pool: WorkerPool, seen: PoolObservation, { podStart, ...known }: KnownFacts): SizeFacts {
     const { taskTimes, deviceClaims } = this.#deps;
     const { nowMs } = known;
-    const { currentReplicas: replicas, demand, partialDemand, closedSlots, lastTaskAtMs, connection } = seen;
+    const { currentReplicas: replicas, demand, partialDemand, lastTaskAtMs, connection } = seen;
+    const batchSize = reportedBatchSizeOf(seen.leases) ?? knownBatchSizeOf(pool);
+    const closedSlots = seen.closedSlots && seen.closedSlots * batchSize;
     const taskMs = taskTimes.meanOf(pool);
     const measured = () => ({
       podStart,
@@ -52,7 +55,7 @@ export class PoolSizer {
     });
     return {
       ...known,
-      spec: withWindows(scalingSpecOf(pool, taskMs), pool.spec.autoscaling?.windows ?? [], nowMs),
+      spec: withWindows(scalingSpecOf(pool, taskMs, batchSize), pool.spec.autoscaling?.windows ?? [], nowMs),
       isPaused: pool.spec.paused === true,
       lacksBindings: needsBindingPod(pool, this.#deps),
       hasHeldEtas: hasHeldEtas(seen, this.#deps),

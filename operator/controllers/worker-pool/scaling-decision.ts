@@ -5,6 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import type { EarlierDecision, ScalingDecision } from '#core/resources/worker-pool/scaling-decision.ts';
 import { explainSize } from '#core/scaling/adaptive/explain-adaptive.ts';
 import { describePredictions } from '#core/scaling/ahead/prediction-text.ts';
+import { reportedBatchSizeOf } from '#core/scaling/batch-size.ts';
 import type { ScalingSpec, WaitTarget } from '#core/scaling/decide-replicas.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
@@ -29,7 +30,7 @@ function buildDecision(
 ): ScalingDecision {
   if (known !== undefined && waitsFor === 'Rest') return known;
   const reason = waitsFor === undefined || waitsFor === 'Rest' ? verdict.reason : waitsFor;
-  const specInputs = specInputsOf(spec, adaptive !== undefined);
+  const specInputs = { ...specInputsOf(spec, adaptive !== undefined), ...batchInputOf(known, seen) };
   const subject = subjectOf(reason, spec, ahead);
   if (
     known !== undefined &&
@@ -88,14 +89,20 @@ function isSameDecision(
   return known.replicas === replicas && known.reason === reason && (subject ?? known.message) === known.message;
 }
 
-/** Whether `targetWait`, `maxIdle` and the policy are the same, and the task duration is known in both or neither. */
+/** Whether `targetWait`, `maxIdle`, the batch size and the policy are the same, and the task duration is known in both or neither. */
 function hasSameTarget(one: Inputs, other: Inputs): boolean {
   return (
     one.targetWait === other.targetWait &&
     one.maxIdle === other.maxIdle &&
+    one.batchSize === other.batchSize &&
     (one.taskTime === undefined) === (other.taskTime === undefined) &&
     (one.tasksPerSlot === undefined) === (other.tasksPerSlot === undefined)
   );
+}
+
+function batchInputOf(known: ScalingDecision | undefined, { leases }: PoolReconcileResult['seen']): Partial<Inputs> {
+  const batchSize = reportedBatchSizeOf(leases) ?? known?.inputs.batchSize ?? 1;
+  return batchSize > 1 ? { batchSize } : {};
 }
 
 function specInputsOf(spec: ScalingSpec, isAdaptive: boolean): Partial<Inputs> {

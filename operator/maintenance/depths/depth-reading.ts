@@ -171,7 +171,10 @@ export function changedPods(before: DepthReading | undefined, after: DepthReadin
     if (known?.busy !== busy || known.slots !== slots || known.room !== room) return true;
     if (reportedFields.some((field) => known[field] !== lease[field])) return true;
     if (nestedReportsOf(known) !== nestedReportsOf(lease)) return true;
-    return known.done?.running !== done?.running || known.isLoading !== isLoading;
+    return (
+      (['running', 'batchSize'] as const).some((field) => known.done?.[field] !== done?.[field]) ||
+      known.isLoading !== isLoading
+    );
   });
   const wasCordoned = before?.cordoned ?? new Map<string, number>();
   const isCordoned = after.cordoned ?? new Map<string, number>();

@@ -1,6 +1,7 @@
 // Computes how many tasks the live workers of each queue can run concurrently. The engine sizes a queue's backpressure
 // limit from this number.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
+import { knownBatchSizeOf } from '#core/scaling/batch-size.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
@@ -19,7 +20,7 @@ export interface LiveCapacityOptions {
 
 /**
  * The capacity of live workers, by queue. Arpeggio's own workers report their slots. For Celery workers, and for a
- * worker that has just become ready, the pool's `concurrency` is used.
+ * worker that has just become ready, the pool's `concurrency` is used. A slot counts once for each call of a full batch.
  */
 export class LiveCapacity {
   readonly #options: LiveCapacityOptions;
@@ -59,6 +60,6 @@ export class LiveCapacity {
     const key = keyOf(pool);
     const reportedSlots = pods.group(key).reduce((sum, { metadata }) => sum + (leases.get(metadata.uid ?? '') ?? 0), 0);
     const ready = deployments.get(key)?.status?.readyReplicas ?? 0;
-    return Math.max(reportedSlots, ready * pool.spec.concurrency);
+    return Math.max(reportedSlots, ready * pool.spec.concurrency) * knownBatchSizeOf(pool);
   }
 }

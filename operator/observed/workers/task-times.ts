@@ -2,7 +2,14 @@
 // `startAhead` or the adaptive policy.
 import { parseDurationMs } from '#core/base/duration.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { addWork, meanTaskMs, workSince, type WorkDone } from '#core/scaling/task-time.ts';
+import {
+  addWork,
+  meanTaskMs,
+  workOfCalls,
+  workSince,
+  type WorkDone,
+  type WorkReport,
+} from '#core/scaling/task-time.ts';
 import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
@@ -10,7 +17,7 @@ import { connectionKeyOf } from '../../connections/connection-state.ts';
 import type { Depths } from '../../maintenance/depths/depths.ts';
 import { podUidGroup, poolKeyOf, type Reflectors } from '../reflectors.ts';
 
-type Reports = ReadonlyMap<string, WorkDone>;
+type Reports = ReadonlyMap<string, WorkReport>;
 
 /**
  * Each worker reports totals since it started, so a new leader learns the mean from the first reading. A pool without
@@ -66,13 +73,14 @@ export class TaskTimes {
       const [pod] = this.#pods.group(podUidGroup(podUid));
       if (done === undefined || pod === undefined) continue;
       reports.set(podUid, done);
-      const newWork = workSince(before?.get(podUid), done);
+      const last = before?.get(podUid);
+      const newWork = workSince(last && workOfCalls(last), workOfCalls(done));
       const key = poolKeyOf(pod);
       if (newWork.workedMs <= 0 && newWork.ended <= 0) continue;
       this.#done.set(key, addWork(this.#done.get(key), newWork));
       // The first reading includes work that earlier leaders have already counted in the metrics.
       if (before === undefined) continue;
-      this.#telemetry.workDone(nameOf(key), newWork);
+      this.#telemetry.workDone(nameOf(key), workSince(last, done));
       const { ended, workedMs } = this.totalOf(key);
       this.#totals.set(key, { ended: ended + newWork.ended, workedMs: workedMs + newWork.workedMs });
     }

@@ -5262,6 +5262,12 @@ spec:
                           minimum: 0
                           maximum: 2147483647
                           format: int64
+                        batchSize:
+                          description: How many single calls one worker slot runs as a batch, as the workers have reported from their tasks' options. slotsPerReplica includes it. Absent while calls run alone.
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          format: int64
                         tasksPerSlot:
                           description: How many tasks may wait or run for each worker slot before another pod is added. A slot runs one task at a time. With autoscaling.targetWait, the operator computed this number.
                           type: integer

@@ -4,6 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import { parseGpuReport } from '#core/gpus/gpu-report.ts';
 import { refusalReport } from '#core/execution/refused-write.ts';
 import type { StartupReport } from '#core/execution/startup-report.ts';
+import { maxBatchSize } from '#core/scaling/batch-size.ts';
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 import { parseTag } from '../../delivery-tag.ts';
 import { replacementReportSchema } from '#core/resources/worker-pool/replaced-processes.ts';
@@ -83,9 +84,17 @@ function clockOf({ clockOffsetMs }: Readonly<Record<string, unknown>>): Pick<Wor
   return Number.isSafeInteger(clockOffsetMs) ? { clockOffsetSeconds: Math.round(Number(clockOffsetMs) / 1_000) } : {};
 }
 
-function doneOf({ ended, workedMs, running }: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'done'> {
+function doneOf(lease: Readonly<Record<string, unknown>>): Pick<WorkerLease, 'done'> {
+  const { ended, workedMs, running, sharedMs, batchSizes } = lease;
   if (typeof ended !== 'number' || typeof workedMs !== 'number' || typeof running !== 'number') return {};
-  return { done: { ended, workedMs, running } };
+  const sizes = Object.values(batchSizes ?? {}).filter(
+    (size): size is number => Number.isSafeInteger(size) && size > 0,
+  );
+  const batches = {
+    sharedMs: typeof sharedMs === 'number' ? sharedMs : undefined,
+    batchSize: sizes.length === 0 ? undefined : Math.min(maxBatchSize, ...sizes),
+  };
+  return { done: { ended, workedMs, running, ...defined(batches) } };
 }
 
 function isListOfTexts(value: unknown): value is Readonly<Record<string, readonly string[]>> {

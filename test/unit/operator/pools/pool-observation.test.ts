@@ -51,6 +51,12 @@ describe('the busy and free task slots of a worker pool', () => {
       want: { busy: 2, free: 0 },
     },
     {
+      why: 'count a batch of single calls once',
+      pods: [aPod('a', 'True')],
+      leases: [{ ...lease, busy: 50, done: { ended: 0, workedMs: 0, running: 1, batchSize: 64 } }],
+      want: { busy: 1, free: 1 },
+    },
+    {
       why: 'are limited to those that may be used beside a suspect',
       pods: [aPod('a', 'True')],
       leases: [{ ...lease, room: 1 }],

@@ -30,12 +30,16 @@ function open() {
     workDone: ({ name }, { ended, workedMs }) => counted.push([name, ended, workedMs]),
   };
   const times = new TaskTimes(depths, { pods: { group: podOf } }, telemetry);
-  const report = (done: Readonly<Record<string, readonly [ended: number, workedMs: number] | undefined>>): void => {
+  const report = (
+    done: Readonly<Record<string, readonly [ended: number, workedMs: number, sharedMs?: number] | undefined>>,
+  ): void => {
     const leases = Object.entries(done).map(([podUid, work]) => ({
       podUid,
       slots: 1,
       busy: 0,
-      ...(work === undefined ? {} : { done: { ended: work[0], workedMs: work[1], running: 0 } }),
+      ...(work === undefined
+        ? {}
+        : { done: { ended: work[0], workedMs: work[1], running: 0, sharedMs: work[2] ?? 0 } }),
     }));
     const reading = { waiting: new Map(), held: new Map(), leases };
     tell({ ref: { namespace: 'ml', name: 'arpeggio' }, reading, queues: new Set(), podUids: new Set() });
@@ -47,6 +51,13 @@ test("a newly started operator knows each pool's mean task duration from the fir
   const { times, report } = open();
   report({ a: [10, 10_000], b: [10, 30_000], c: [1, 60_000], unknown: [5, 5] });
   expect([times.meanOf(pool('cpu')), times.meanOf(pool('gpu'))]).toEqual([2_000, 60_000]);
+});
+
+test("each call of a batch has the batch's whole duration in its pool's mean, and a share of it in the metrics", () => {
+  const { times, report, counted } = open();
+  report({ a: [0, 0] });
+  report({ a: [10, 2_000, 18_000] });
+  expect([times.meanOf(pool('cpu')), counted]).toEqual([2_000, [['cpu', 10, 2_000]]]);
 });
 
 test("task durations that a worker reports twice count once in its pool's mean", () => {
