@@ -6,7 +6,7 @@ import { Worker } from 'node:worker_threads';
 import { parseJson } from '#core/base/json-text.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import { usedShareOfContainer } from '#io/process/heap-limit.ts';
-import type { ThreadReply } from './canvas-thread.ts';
+import type { ThreadReply, ThreadRequest } from './canvas-thread.ts';
 import { rejectOversized, readShortCanvas, type CanvasParseContext, type ParsedCanvas } from './read-canvas.ts';
 
 /** The thread's script is next to this file, both in the sources and in the bundle. */
@@ -29,7 +29,12 @@ const maxUsedShare = 0.9;
 const minOwnShare = 0.2;
 const memoryCheckMs = 5;
 
-/** Resolves when no thread is running. Only one runs at a time across all connections, to limit peak memory. */
+/** Starting a thread costs far more than parsing most long messages, so one whose heap is small waits for the next. */
+const maxKeptBytes = 96 * 1024 * 1024;
+const keptMs = 10_000;
+let kept: { readonly thread: Worker; readonly timer: NodeJS.Timeout } | undefined;
+
+/** Resolves when no thread is parsing. Only one runs at a time across all connections, to limit peak memory. */
 let idle: Promise<unknown> = Promise.resolve();
 
 /** Parses short messages directly, and long ones in a worker thread. */
@@ -61,27 +66,33 @@ export class CanvasReader {
   }
 }
 
-function readInThread(text: string, facts: CanvasParseContext): Promise<ThreadReply> {
+async function readInThread(text: string, facts: CanvasParseContext): Promise<ThreadReply> {
   const maxShare = Math.max(maxUsedShare, usedShareOfContainer() + minOwnShare);
-  const thread = new Worker(threadUrl, { workerData: { text, facts }, name: 'arpeggio-canvas', resourceLimits });
+  const thread = kept?.thread ?? new Worker(threadUrl, { name: 'arpeggio-canvas', resourceLimits });
+  clearTimeout(kept?.timer);
+  kept = undefined;
+  let memoryCheck: NodeJS.Timeout | undefined;
+  const outOfMemory = (): ThreadReply => ({ cloned: rejectOversized(messageId(text) ?? '', 'Memory') });
   let reply: ThreadReply | undefined;
-  let isOutOfMemory = false;
-  const memoryCheck = setInterval(() => {
-    if (isOutOfMemory || usedShareOfContainer() < maxShare) return;
-    isOutOfMemory = true;
-    void thread.terminate();
-  }, memoryCheckMs);
-  return new Promise((resolve, reject) => {
-    thread.on('message', (posted: ThreadReply) => (reply = posted));
-    thread.on('error', (error: NodeJS.ErrnoException) => {
-      if (error.code === 'ERR_WORKER_OUT_OF_MEMORY') isOutOfMemory = true;
-      else reject(error);
+  try {
+    reply = await new Promise<ThreadReply>((resolve, reject) => {
+      memoryCheck = setInterval(() => usedShareOfContainer() >= maxShare && resolve(outOfMemory()), memoryCheckMs);
+      thread.removeAllListeners('error').removeAllListeners('message').once('message', resolve);
+      thread.on('error', (error: NodeJS.ErrnoException) =>
+        error.code === 'ERR_WORKER_OUT_OF_MEMORY' ? resolve(outOfMemory()) : reject(error),
+      );
+      thread.postMessage({ text, facts } satisfies ThreadRequest, []);
     });
-    thread.on('exit', (code) => {
-      clearInterval(memoryCheck);
-      if (isOutOfMemory) reply ??= { cloned: rejectOversized(messageId(text) ?? '', 'Memory') };
-      if (reply === undefined) reject(new Error(`the thread that parses a canvas exited with code ${code}`));
-      else resolve(reply);
-    });
-  });
+    return reply;
+  } finally {
+    clearInterval(memoryCheck);
+    if ((reply?.heapBytes ?? Infinity) > maxKeptBytes) await thread.terminate();
+    else kept = { thread, timer: setTimeout(endKeptThread, keptMs).unref() };
+    thread.unref();
+  }
+}
+
+function endKeptThread(): void {
+  void kept?.thread.terminate();
+  kept = undefined;
 }

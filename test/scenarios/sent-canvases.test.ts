@@ -136,6 +136,17 @@ describe('a large group sent by a Celery client', () => {
   );
 });
 
+test('long messages that follow each other are parsed by one worker thread', async () => {
+  const read = (task: string) =>
+    new CanvasReader().read(runMessage(sig(task, ['x'.repeat(500_000)])), canvasParseContext);
+  await read('first');
+  const onStart = vi.fn<() => void>();
+  process.on('worker', onStart);
+  onTestFinished(() => void process.off('worker', onStart));
+  for (const task of ['second', 'third']) expect(await read(task)).toMatchObject({ is: 'Workflow', tasks: [task] });
+  expect(onStart).not.toHaveBeenCalled();
+});
+
 describe('a message that is long enough to be parsed in a worker thread keeps numbers such as 1.0', () => {
   const values = '{"rate": 1.0, "id": 9007199254740993}';
 
