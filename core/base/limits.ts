@@ -41,7 +41,7 @@ export const limits = {
   liveLargeCanvasBytes: 128 * 1024 * 1024,
   /** Number of unsuccessful CanvasRuns that a connection retains after they have ended. */
   failedCanvasRuns: 50_000,
-  /** Total size of a connection's CanvasRuns in Redis. Above it, the oldest finished ones are deleted. */
+  /** Total size of a connection's CanvasRuns in Redis. Above it, or a share of `maxmemory`, the oldest ended ones go. */
   storedCanvasRunBytes: 384 * 1024 * 1024,
   /** Number of earlier scaling decisions in the status of a WorkerPool. */
   earlierDecisions: 10,

@@ -241,7 +241,7 @@ export const workerFamilies: readonly KeyFamily[] = [
       'What the pods of a pool need to [eject a broken one](../operate/broken-pods.md): their latest outcomes and ejections',
     owner: 'a worker',
     lifetime: 'an hour to a day after the last change',
-    cap: 'a small key for each pool, for each task of a pod and for each error class of a task, and four for each ejection',
+    cap: 'two small keys for each pool, one for each task of a pod and for each error class of a task, and four for each ejection',
     lingerSeconds: days,
     isFixed: true,
   },

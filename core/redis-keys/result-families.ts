@@ -147,7 +147,7 @@ export const runFamilies: readonly KeyFamily[] = [
     lifetime:
       'A run lasts for its `ttlAfterFinished`. A name lasts a day, or `records.maxAge` if shorter. If no run ' +
       'is live, the keys expire when no operator has run for 7 days',
-    cap: '[384 MiB, and limits on the number of runs](../celery/celery-canvases.md#bounds)',
+    cap: '[384 MiB, and limits by `maxmemory` and number](../celery/celery-canvases.md#bounds)',
     deletedBy: 'the operator',
     lingerSeconds: 7 * days,
     isFixed: true,

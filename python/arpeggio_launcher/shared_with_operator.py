@@ -3458,6 +3458,7 @@ REPORT_HEALTH_LUA = r"""
 local VERDICT_PAUSE_MS = 15000
 local FIRST_PERIOD_MS, GROWTH, MAX_PERIOD_MS = 15000, 8, 8 * 3600000
 local MAX_SILENCE_MS = 55000
+local MIN_SILENCE_MS = 3000
 local YIELD_MS = 4000
 local RECENT_MS = 3600000
 local RETENTION_MS = 86400000
@@ -3468,6 +3469,7 @@ local worker, report = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix, time = worker.prefix, redis.call('TIME')
 local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)
 local poolKey = prefix .. 'arp:health:pool:' .. worker.pool
+local expiryKey = prefix .. 'arp:health:expiry:' .. worker.pool
 local function read(key)
 local text = redis.call('GET', key)
 return text and cjson.decode(text) or {}
@@ -3618,10 +3620,22 @@ ejection.state, ejection.restarts, ejection.hasRestarted = 'Ejected', ejection.r
 ejection.confirmedMs, ejection.isProven = nil, nil
 save()
 end
+local function shortestExpiryMs() return tonumber(redis.call('GET', expiryKey)) or math.huge end
+local function recordExpiry(leftMs)
+local shortestMs = shortestExpiryMs()
+if leftMs < 2 * shortestMs then write(expiryKey, math.min(leftMs, shortestMs), RECENT_MS) end
+end
 local function endIfOverdue(siblings)
-if nowMs < math.max(siblings.succeededMs, ejection.sinceMs or ejection.atMs) + MAX_SILENCE_MS then return end
+local isFree = hasFreeSlot(siblings.pods)
+if isFree then
+ejection.freeSlotMs = nowMs
+save()
+end
+local silentSinceMs = math.max(siblings.succeededMs, ejection.sinceMs or ejection.atMs)
+local expiringMs = math.max(silentSinceMs, ejection.freeSlotMs or 0) + math.max(MIN_SILENCE_MS, shortestExpiryMs() / 2)
+if nowMs < math.min(silentSinceMs + MAX_SILENCE_MS, expiringMs) then return end
 ejection.untilMs, ejection.sinceMs = nowMs, nil
-if not hasFreeSlot(siblings.pods) then ejection.overdueMs = siblings.succeededMs end
+if not isFree then ejection.overdueMs = siblings.succeededMs end
 end
 local function nextState(siblings)
 local state, isFatal = ejection.state, ejection.reason == 'FatalError'
@@ -3674,6 +3688,7 @@ for _, call in ipairs(report.retried) do
 local failed = redis.call('HGETALL', callKey(call))
 for at = 1, #failed, 2 do recordSuccessElsewhere(failed[at], tonumber(failed[at + 1])) end
 end
+if type(report.expiresInMs) == 'number' then recordExpiry(report.expiresInMs) end
 if report.failure then recordFailure(report.failure) end
 local verdict = 'Serve'
 if isOpen(ejection) then

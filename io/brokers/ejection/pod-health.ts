@@ -32,6 +32,8 @@ export interface HealthReport {
   readonly retried: readonly string[];
   /** A failure after those successes. */
   readonly failure?: ReportedFailure | undefined;
+  /** The least time that a received call had left until its `expires`. */
+  readonly expiresInMs?: number | undefined;
   readonly isBusy: boolean;
   /** The worker holds as many skipped calls as it may. */
   readonly skipsNoMore: boolean;

@@ -16,6 +16,8 @@ local VERDICT_PAUSE_MS = 15000
 local FIRST_PERIOD_MS, GROWTH, MAX_PERIOD_MS = 15000, 8, 8 * 3600000
 -- How long an unconfirmed ejection lasts without a success of a sibling. The pod takes tasks again within a minute.
 local MAX_SILENCE_MS = 55000
+-- The least that `expires` shortens it to. Successes are reported only once a second.
+local MIN_SILENCE_MS = 3000
 -- How long a pod leaves the waiting calls to its siblings before it looks for other tasks again.
 local YIELD_MS = 4000
 -- How long a success or a failure counts as current.
@@ -32,6 +34,8 @@ local worker, report = cjson.decode(ARGV[1]), cjson.decode(ARGV[2])
 local prefix, time = worker.prefix, redis.call('TIME')
 local nowMs = time[1] * 1000 + math.floor(time[2] / 1000)
 local poolKey = prefix .. 'arp:health:pool:' .. worker.pool
+-- The least time (ms) that a recent call of the pool had left until its `expires`.
+local expiryKey = prefix .. 'arp:health:expiry:' .. worker.pool
 
 local function read(key)
   local text = redis.call('GET', key)
@@ -44,7 +48,7 @@ local function cordonKey(pod) return prefix .. 'arp:rest:' .. pod end
 -- - level: how many periods have followed each other. Absent once the pod has completed the task again.
 -- - incarnation: the worker that must restart. hasRestarted: one has done so since the pod last completed the task.
 -- - confirmedMs, isProven: see `recordSuccessElsewhere`. slowReports: what remains of the slow start.
--- - sinceMs: when the pod was last in service. overdueMs: see `endIfOverdue`.
+-- - sinceMs: when the pod was last in service. freeSlotMs, overdueMs: see `endIfOverdue`.
 -- - failsOthers: it has failed a second task while it was out. yieldsUntilMs: see `verdictWhileEjected`.
 -- - pausedUntilMs: a pause is no ejection, so the record may have only this field.
 local function ejectionKey(pod) return prefix .. 'EJECTION_KEY' .. pod end
@@ -228,12 +232,28 @@ local function recordRestart()
   save()
 end
 
+local function shortestExpiryMs() return tonumber(redis.call('GET', expiryKey)) or math.huge end
+
+-- Only a call with a similar time renews the shortest one, so that it lapses when such calls have stopped.
+local function recordExpiry(leftMs)
+  local shortestMs = shortestExpiryMs()
+  if leftMs < 2 * shortestMs then write(expiryKey, math.min(leftMs, shortestMs), RECENT_MS) end
+end
+
 -- Ends the period once no sibling keeps completing the task. A busy sibling can neither fail it too nor take the
--- waiting calls, so the pod is not ejected again before the next success.
+-- waiting calls, so the pod is not ejected again before the next success. Calls wait only while all siblings are busy,
+-- and then for at most half of the time after which they may expire.
 local function endIfOverdue(siblings)
-  if nowMs < math.max(siblings.succeededMs, ejection.sinceMs or ejection.atMs) + MAX_SILENCE_MS then return end
+  local isFree = hasFreeSlot(siblings.pods)
+  if isFree then
+    ejection.freeSlotMs = nowMs
+    save()
+  end
+  local silentSinceMs = math.max(siblings.succeededMs, ejection.sinceMs or ejection.atMs)
+  local expiringMs = math.max(silentSinceMs, ejection.freeSlotMs or 0) + math.max(MIN_SILENCE_MS, shortestExpiryMs() / 2)
+  if nowMs < math.min(silentSinceMs + MAX_SILENCE_MS, expiringMs) then return end
   ejection.untilMs, ejection.sinceMs = nowMs, nil
-  if not hasFreeSlot(siblings.pods) then ejection.overdueMs = siblings.succeededMs end
+  if not isFree then ejection.overdueMs = siblings.succeededMs end
 end
 
 local function nextState(siblings)
@@ -295,6 +315,7 @@ for _, call in ipairs(report.retried) do
   local failed = redis.call('HGETALL', callKey(call))
   for at = 1, #failed, 2 do recordSuccessElsewhere(failed[at], tonumber(failed[at + 1])) end
 end
+if type(report.expiresInMs) == 'number' then recordExpiry(report.expiresInMs) end
 if report.failure then recordFailure(report.failure) end
 local verdict = 'Serve'
 if isOpen(ejection) then

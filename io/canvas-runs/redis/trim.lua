@@ -7,7 +7,14 @@
 -- (s); then the engine's keys of a run, each with * for the UID. Returns how many runs were deleted.
 --include keys.lua
 --include ../../redis/reserve.lua
+-- Above these shares of `maxmemory`, the store keeps no succeeded runs, and no ended runs at all.
+local SUCCEEDED_SHARE, ENDED_SHARE = 0.05, 0.25
+-- Redis is short of memory above this share.
+local MAX_USED_SHARE = 0.75
 local isFull = isRedisFull(heads)
+local used, limit = readMemory()
+if limit == 0 then limit = math.huge end
+local stored = tonumber(redis.call('GET', bytes) or '0')
 local remaining = tonumber(ARGV[5])
 local function dropAll(names)
   if #names == 0 then return end
@@ -24,13 +31,14 @@ local function dropOldest(order, count)
 end
 dropAll(redis.call('ZRANGEBYSCORE', expiry, '-inf', ARGV[1], 'LIMIT', 0, remaining))
 dropOldest(succeeded, redis.call('ZCARD', succeeded) - tonumber(ARGV[2]))
--- In a full Redis, succeeded runs are deleted to free memory for waiting ones, unless they were promised a Workflow.
-if isFull then
-  local names = redis.call('ZDIFF', 2, succeeded, promised)
-  dropAll({unpack(names, 1, math.min(#names, remaining))})
+-- Succeeded runs leave the memory to the app's work, unless they were promised a Workflow.
+local spare = isFull and -math.huge or math.min(limit * SUCCEEDED_SHARE - stored, limit * MAX_USED_SHARE - used)
+for _, name in ipairs(growth > spare and redis.call('ZDIFF', 2, succeeded, promised) or {}) do
+  if growth <= spare or remaining == 0 then break end
+  dropAll({name})
 end
 dropOldest(failed, redis.call('ZCARD', failed) - tonumber(ARGV[3]))
-local budget = tonumber(ARGV[4]) - tonumber(redis.call('GET', bytes) or '0')
+local budget = math.min(tonumber(ARGV[4]), limit * ENDED_SHARE) - stored
 for _, order in ipairs({succeeded, failed}) do
   while growth > budget and remaining > 0 and redis.call('EXISTS', order) == 1 do dropOldest(order, 1) end
 end

@@ -189,6 +189,33 @@ test("a pod taken out of service for failing tasks returns within a minute if th
   expect(takesCalls(await broken.fail())).toBe(false);
 });
 
+test.each([
+  { expiresInMs: 1_000, seconds: 3 },
+  { expiresInMs: 10_000, seconds: 5 },
+  { expiresInMs: 60_000, seconds: 30 },
+  { expiresInMs: 600_000, seconds: 55 },
+])(
+  'a failing pod whose sibling is busy returns after $seconds s if the pool has had a call that expired in $expiresInMs ms',
+  async ({ expiresInMs, seconds }) => {
+    const { broken, healthy } = await startPair();
+    for (const each of [3_600_000, expiresInMs, 1.5 * expiresInMs]) await healthy.report({ expiresInMs: each });
+    await healthy.setBusy();
+    await broken.failSix();
+    expect(await secondsOut(broken)).toBe(seconds);
+    expect(takesCalls(await broken.failTimes(50))).toBe(true);
+  },
+);
+
+test('calls that expire soon do not shorten an ejection while a sibling has a free slot or keeps completing the task', async () => {
+  const { broken, healthy } = await startPair();
+  await broken.report({ expiresInMs: 10_000 });
+  await broken.failSix();
+  nowMs += 10_000;
+  expect(await broken.report()).toBe('Wait');
+  await healthy.setBusy();
+  expect(await secondsOut(broken, async (at) => at % 4 === 0 && healthy.succeed())).toBe(Infinity);
+});
+
 test('in an idle pool, a failing pod that has just returned to service is taken out again by its next task failure', async () => {
   const { broken } = await startPair();
   await broken.failSix();

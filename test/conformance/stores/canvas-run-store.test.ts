@@ -152,10 +152,33 @@ test('when Redis is full, the records of succeeded canvas runs are dropped, unle
   const owed = { ...run, objectless: { ...run.objectless, isOwed: true } };
   await write(store, 1, add('owed'), { is: 'End', run: owed, expiresAtMs: 1e6 }, ...ended('failed', 'Failed'));
   await write(store, 2, ...ended('other', 'Succeeded'));
-  await client.config('SET', 'maxmemory', '1');
+  await client.config('SET', 'maxmemory', '100000');
   await store.trim(roomy).finally(() => client.config('SET', 'maxmemory', '0'));
   expect([await namesOn(store, 'Succeeded'), await namesOn(store, 'Failed')]).toEqual([['owed'], ['failed']]);
 });
+
+test.each([
+  { state: 'Succeeded', otherBytes: 0, kept: 3 },
+  { state: 'Succeeded', otherBytes: 16e6, kept: 0 },
+  { state: 'Failed', otherBytes: 0, kept: 16 },
+] as const)(
+  'a Redis of 20 MB keeps the newest $kept runs of 300 KB that have $state, beside $otherBytes bytes of other data',
+  async ({ state, otherBytes, kept }) => {
+    const client = redis.client();
+    await client.flushall();
+    const store = inRedis();
+    const names = Array.from({ length: 20 }, (_, at) => `run-${at + 10}`);
+    for (const [at, name] of names.entries()) {
+      const end = { is: 'End', run: runOf(name, state), expiresAtMs: 1e6 } as const;
+      await write(store, at, { is: 'Add', run: runOf(name), offloadedCanvas: 'x'.repeat(300_000) }, end);
+    }
+    await client.setrange('other', otherBytes, 'x');
+    await client.config('SET', 'maxmemory', String(20e6));
+    await store.trim({ ...roomy, bytes: 1e9 }).finally(() => client.config('SET', 'maxmemory', '0'));
+    await client.del('other');
+    expect(await namesOn(store, state)).toEqual(names.toReversed().slice(0, kept));
+  },
+);
 
 function recordsInMemory(): RecordPlace {
   const results = new Map<string, string>();

@@ -182,8 +182,7 @@ test.concurrent.for(rows)(
     context.expect({ during, after }).toEqual({ during: [stress.count, stress.count], after: [20, 20] });
     await until(() => context.expect(endsOn(arpeggio)).toEqual(endsOn(native)));
     context.expect(arpeggio.workers().map(({ child }) => child.exitCode)).not.toContainEqual(expect.any(Number));
-    // Unlike a native chain, a run keeps its arguments in Redis for a while after it has succeeded.
-    const ofRuns = safeguard.sendsChains === true ? 20 * stress.document.length : 0;
-    context.expect((await arpeggio.usedBytes()) - ofRuns).toBeLessThan((await native.usedBytes()) + redisBytes / 4);
+    const maxBytes = (await native.usedBytes()) + redisBytes / 4;
+    await until(async () => context.expect(await arpeggio.usedBytes()).toBeLessThan(maxBytes));
   },
 );
