@@ -9,7 +9,7 @@ import { chunksOf } from '#core/base/chunks.ts';
 export interface KillRequest {
   readonly ids: readonly string[];
   readonly afterSeconds: number;
-  /** The task id of a sent canvas. If a client has revoked it, nothing is killed, as in Celery. */
+  /** The task id of a sent canvas or a template's call. If a client has revoked it, nothing is killed, as in Celery. */
   readonly canvasId?: string | undefined;
 }
 

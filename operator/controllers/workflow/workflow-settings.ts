@@ -9,6 +9,7 @@ import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.t
 import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
 import { traceHeadersOf } from '#core/telemetry/trace.ts';
 import { mayRunAgain } from '#core/why/runs/next-round.ts';
+import { sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
 import type { RunSettings } from '../../engine/ports/run-settings.ts';
 import { runSettingsOf } from '../../engine/ports/run-settings-of.ts';
 
@@ -24,7 +25,8 @@ export function settingsOf(workflow: Workflow): RunSettings {
   const trace = traceHeadersOf((_header, annotation) => annotations[annotation]);
   const origin = { schedule: labels[scheduleLabel], template: spec.template?.name };
   const metadata = { ...workflow.metadata, uid: runUidOf(workflow) };
-  return { ...runSettingsOf({ metadata }, spec), ...defined({ team: labels[teamLabel] }), trace, origin };
+  const optional = defined({ team: labels[teamLabel], callId: sentCanvasOf(workflow)?.taskId });
+  return { ...runSettingsOf({ metadata }, spec), ...optional, trace, origin };
 }
 
 /** Those of `settingsOf` that a trimmed Workflow has too. */

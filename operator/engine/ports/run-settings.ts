@@ -34,6 +34,8 @@ export interface RunSettings {
   /** Whether results stay out of the `argsrepr` of the steps that get them. Default: false. */
   readonly hidesResults?: boolean;
   readonly run: RunFacts;
+  /** The task id under which a client sent the canvas, or called the template. */
+  readonly callId?: string;
   /** The team (`teamLabel`) whose runs share one fair part of each queue. Runs without a team share one part too. */
   readonly team?: string;
   /** The trace headers of whoever requested the run. Default: the run starts its own trace. */

@@ -164,7 +164,7 @@ export async function killLater(
   afterSeconds: number,
   { broker, log, revoked }: Pick<RunPorts, 'broker' | 'log' | 'revoked'>,
 ): Promise<void> {
-  const canvasId = tasks[0]?.driver.run.plan.sent?.id;
+  const canvasId = tasks[0]?.driver.run.settings.callId;
   if (tasks.length === 0 || (canvasId !== undefined && revoked?.has(canvasId) === true)) return;
   try {
     await broker.setKillTimes?.({ ids: tasks.map(({ messageId }) => messageId), afterSeconds, canvasId });

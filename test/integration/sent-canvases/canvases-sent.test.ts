@@ -266,14 +266,19 @@ describe.each(['Redis', ...inFullRun('RabbitMQ')])(
     });
 
     describe("a client's revoke", () => {
-      test('cancels a running canvas, and lets no worker kill its task', async () => {
+      test.for([
+        ['canvas', "chain(stuck.si('revoked-canvas'), load.si(1))"],
+        ['template', "'stuck'"],
+      ])('cancels a running %s, and lets no worker kill its task', async ([kind, call]) => {
+        if (kind === 'template')
+          await space.create('WorkflowTemplate', 'stuck', { task: 'stuck', args: ['revoked-template'] });
         const before = await killTimes();
         const shown = await python([
-          "result = app.send_task('arpeggio.run', [chain(stuck.si('revoked'), load.si(1))], queue='workflows')",
-          "until(lambda: notes.exists('test:called:revoked'))",
+          `result = app.send_task('arpeggio.run', [${call}], queue='workflows')`,
+          `until(lambda: notes.exists('test:called:revoked-${kind}'))`,
           'result.revoke()',
           "until(lambda: result.state == 'REVOKED')",
-          "open_gate('revoked')",
+          `open_gate('revoked-${kind}')`,
           'show([result.id, type(result.get(timeout=60, propagate=False)).__name__])',
         ]);
         const [id = '', error] = shown as readonly string[];
