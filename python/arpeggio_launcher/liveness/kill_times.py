@@ -1,6 +1,6 @@
 """Kills a step that goes on after a cancel of its run or its `timeLimit`, as one does that waits in a C call.
 
-The operator decides which steps, and stores their kill times (`io/brokers/revokes/set-kill-times.lua`). A task that has
+The operator decides which steps, and stores their kill times (`io/brokers/revokes/kill-times.ts`). A task that has
 raised an exception is cleaning up, and is left alone. So is one that shares its process with other tasks.
 """
 
@@ -60,7 +60,7 @@ class KillTimes:
         def answer(*_: object) -> None:
             if sys.exc_info()[1] is not None:
                 signal.signal(PROBE_SIGNAL, signal.SIG_IGN)
-                self._parts.replacement.last_task_id = ''  # It could not answer for another task.
+                self._parts.intake.has_stopped = True  # It could not answer for another task.
 
         signal.signal(PROBE_SIGNAL, answer)
         start(child, *args, **kwargs)

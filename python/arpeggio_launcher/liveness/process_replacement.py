@@ -79,7 +79,7 @@ class ProcessReplacement:
     def exit_before_next_job(self, start: Callable[..., None], child: Any, *args: Any, **kwargs: Any) -> None:
         """Runs in a new child of the prefork pool. It leaves as it does for `worker_max_tasks_per_child`."""
         receive = child.wait_for_job
-        child.wait_for_job = lambda: receive() if self.last_task_id is None else sys.exit(EX_RECYCLE)
+        child.wait_for_job = lambda: sys.exit(EX_RECYCLE) if self._parts.intake.has_stopped else receive()
         start(child, *args, **kwargs)
 
     def restart_if_due(self) -> None:
