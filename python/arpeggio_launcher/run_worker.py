@@ -37,6 +37,7 @@ from .eta_schedule.due_sender import DueSender
 from .large_values.volume import Volume
 from .liveness.hang_guard import HangGuard
 from .liveness.lease import RENEW_SECONDS
+from .liveness.process_replacement import FUTILE_VARIABLE
 from .liveness.stall_watch import StallWatch
 from .on_rabbitmq.expiring_tasks import warn_of_expiring_tasks
 from .on_redis.intake import RedisIntake
@@ -66,7 +67,10 @@ def run_worker(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, command: C
     """`sys.argv` has the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
     argv = sys.argv[1:]
     pod.app_name = argv[1]
-    with worker_in_pod(pod, guard, gpu_monitor, pod.app_name) as parts:
+    with worker_in_pod(pod, guard, gpu_monitor, pod.app_name) as parts, contextlib.ExitStack() as importing:
+        if FUTILE_VARIABLE in os.environ:  # The pod stays ready in a restart, and without a lease is unresponsive.
+            importing.enter_context(parts.startup.renewing_lease())
+            signals.celeryd_init.connect(lambda **_: importing.close(), weak=False)
         parts.replacement.command = command
         atexit.register(parts.replacement.restart_if_replaced)  # It runs after the app's own functions.
         sys.argv = command_of(pod, argv)
@@ -201,7 +205,7 @@ def _prepare_worker(parts: WorkerParts, sender: WorkController, **_: object) -> 
 def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     if isinstance(parts.values, Volume):
         _start_thread(parts.values.sweep_for_ever, parts.servers.connect_to_results(), parts.servers.results_prefix)
-    if parts.pod.pool_type == 'solo':
+    if parts.pod.pool_type == 'solo' and parts.replacement.command:
         parts.stop_notice.watch_signals()
     parts.guard.arm()
     _start_thread(parts.guard.pulse_for_ever, has_task)

@@ -47,6 +47,7 @@ class StopNotice:
         for end in (self._signals, writing_end):
             os.set_blocking(end, False)
         signal.set_wakeup_fd(writing_end, warn_on_full_buffer=False)
+        os.register_at_fork(after_in_child=lambda: signal.set_wakeup_fd(-1))
 
     def is_stopping(self) -> bool:
         with contextlib.suppress(BlockingIOError):

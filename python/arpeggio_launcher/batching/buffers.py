@@ -21,6 +21,8 @@ from celery.worker.request import Request
 
 from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import batched_tasks, unsettled_requests
+from ..endings.ending import error_in
+from ..memory.failed_tasks import free_variables
 from ..user_app.batched_tasks import batch_size_of
 from .outcomes import Outcomes, run_batch
 
@@ -38,6 +40,7 @@ class Buffers:
     def adopt_if_batched(self, task: Task, parts: WorkerParts) -> None:
         if is_supported(task):
             task.arpeggio_outcomes, task.Strategy = Outcomes(parts, task), self._start_strategy
+            task.arpeggio_check_context = parts.dead_contexts.check_after_tracer
 
     def _start_strategy(self, task: Task, app: Celery, consumer: Consumer, **options: Any) -> Any:
         self._consumer = consumer
@@ -71,7 +74,7 @@ class Buffers:
         self._intake.abandon(request)
 
     def _flush(self, task: Task, requests: list[Request]) -> None:
-        if is_shutting_down():
+        if is_shutting_down() or self._intake.has_stopped:
             for request in requests:
                 self._abandon(request)
             return
@@ -94,7 +97,7 @@ class Batch:
         if not self._pool.uses_semaphore:  # Only prefork drops the jobs that have not begun when a connection ends.
             unsettled_requests.update(self._requests)
         job = self._pool.apply_async(
-            run_batch,
+            _run_and_recover,
             (trace, *args),
             accept_callback=functools.partial(self._tell_all, 'on_accepted'),
             timeout_callback=functools.partial(self._tell_all, 'on_timeout'),
@@ -116,6 +119,18 @@ class Batch:
         for request, (is_stored, failure) in zip(self._requests, outcomes):
             request.arpeggio_is_unstored = not is_stored
             request.on_success((failure is not None, failure, now - (request.time_start or now)))
+
+
+def _run_and_recover(trace: Callable[..., Any], task: Task, args: tuple[list[Any]], *more: Any) -> Any:
+    """A batch has no tracer of Celery, whose layers free a failed task's memory and check its CUDA context."""
+
+    def run(*_: object) -> tuple[Any, bool]:
+        outcomes = run_batch(trace, task, args, *more)
+        errors = [error_in(failure) for _, failure in outcomes if failure]
+        free_variables(*errors)
+        return outcomes, len(errors) == len(outcomes)
+
+    return task.arpeggio_check_context(run, task, args[0][-1].id, args, {}, None)[0]
 
 
 def is_supported(task: Task) -> bool:

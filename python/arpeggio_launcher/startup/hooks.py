@@ -96,7 +96,7 @@ class StartupHooks:
             self.processes.failure = error
 
     def _run_in_main_process(self, name: str, run_hooks: Callable[[], str]) -> None:
-        with self._renewing_lease() if name in LOADING_HOOKS else contextlib.nullcontext():
+        with self.renewing_lease() if name in LOADING_HOOKS else contextlib.nullcontext():
             error = run_hooks()
         self._error = self._error or error
         if self._error and self._pod.fails_on_startup_error:
@@ -112,7 +112,7 @@ class StartupHooks:
             mark_online()
 
     @contextlib.contextmanager
-    def _renewing_lease(self) -> Iterator[None]:
+    def renewing_lease(self) -> Iterator[None]:
         """The thread ends with the hook, so that Celery does not fork while it runs."""
         since, loading, renewing = time.time(), allocate_lock(), allocate_lock()
 
