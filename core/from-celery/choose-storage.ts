@@ -22,12 +22,14 @@ export interface StorageFacts {
   readonly hasLimit: boolean;
   /** Whether the queue may have another live Workflow. */
   readonly hasWorkflowQuota: boolean;
+  /** Without a key no Workflow can be created. A run with `limit` then waits outside its queue, where it blocks no other. */
+  readonly hasSealKey: boolean;
 }
 
 export function chooseStorage(facts: StorageFacts): RunStorage {
   const needsWorkflow = facts.workflowAfter === undefined || facts.isTooLarge || facts.usesTemplate;
   if (!needsWorkflow && !facts.hasLimit) return 'CanvasRun';
-  if (!facts.hasWorkflowQuota && !facts.hasLimit) return 'AwaitingQuota';
+  if (!(facts.hasLimit ? facts.hasSealKey : facts.hasWorkflowQuota)) return 'AwaitingQuota';
   return facts.isOffloaded ? 'PromotedAtStart' : 'Workflow';
 }
 

@@ -120,6 +120,7 @@ async function storeRun(parsed: Accepted, context: StoreContext): Promise<NamedR
     isOffloaded: parsed.offloadedCanvas !== undefined,
     usesTemplate: parsed.call !== undefined,
     hasWorkflowQuota: remaining.workflows > 0 || createAttempts.has(keyOf(parsed.wanted)),
+    hasSealKey: deps.sealKeys.whyMissing === undefined,
   });
   const hasWorkflowAtStart = usesWorkflowQuota(storage);
   if (hasWorkflowAtStart) remaining.workflows -= 1;

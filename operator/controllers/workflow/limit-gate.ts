@@ -56,8 +56,8 @@ export async function passLimit(
 }
 
 async function awaitVerdict(workflow: CachedWorkflow, deps: LimitGateDeps): Promise<Requeue | undefined> {
-  const isRefused = isStoredCanvasRun(workflow) && !workflow.objectless.isWanted && !workflow.objectless.isOwed;
-  if (!isRefused) return { requeueAfterMs: recheckMs };
+  if (!isStoredCanvasRun(workflow) || workflow.objectless.isWanted) return { requeueAfterMs: recheckMs };
+  if (workflow.objectless.isOwed) return { requeueAfterMs: fallbackPollMs };
   const message =
     'a canvas with a limit needs a Workflow object, which the API server refused; check the quotas and admission ' +
     'policies of the namespace, and send the canvas again';

@@ -87,7 +87,8 @@ test('a run whose key is lost obeys a cancel, a revoke and its deadline, and its
 
 test('without any key, canvases run without a Workflow, and the TaskQueue, why and doctor name the Secret', async () => {
   await whileStopped(() => lab.cluster.api.expect('DELETE', secret));
-  const limited = await send(echo(), { limit: { name: 'sync' } });
+  // More than one batch of the intake.
+  const limited = await Promise.all(Array.from({ length: 17 }, () => send(echo(), { limit: { name: 'sync' } })));
   const id = await send(chain(echo(), echo()));
   await client.untilEnd(id, 'SUCCESS');
   const queue = { kind: 'TaskQueue', namespace: 'shop', name: 'objects', type: 'TakesCanvases' } as const;
@@ -95,10 +96,11 @@ test('without any key, canvases run without a Workflow, and the TaskQueue, why a
   const plugin = pluginOf(lab.cluster, await buildPlugin());
   for (const command of [['why', 'queue/objects'], ['doctor']])
     expect((await plugin(...command, '-n', 'shop')).stdout).toContain(name);
-  expect([await workflowOf(id), await workflowOf(limited)]).toEqual([undefined, undefined]);
+  for (const each of [id, ...limited]) expect(await workflowOf(each)).toBeUndefined();
+  for (const each of limited) expect(await client.resultOf(each)).not.toHaveProperty('status', 'SUCCESS');
 
   await lab.cluster.api.expect('POST', secrets, { metadata: { name } });
   await untilCondition(lab.cluster.api, { ...queue, reason: 'NoneHeld' });
-  await client.untilEnd(limited, 'SUCCESS');
+  for (const each of limited) await client.untilEnd(each, 'SUCCESS');
   await expect.poll(async () => isSealed((await workflowOf(id))?.spec)).toBe(true);
 });

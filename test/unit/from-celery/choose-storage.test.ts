@@ -8,6 +8,7 @@ const plain = {
   usesTemplate: false,
   hasLimit: false,
   hasWorkflowQuota: true,
+  hasSealKey: true,
 };
 
 test.each([
@@ -21,6 +22,7 @@ test.each([
   [{ workflowAfter: '10s', isTooLarge: true, isOffloaded: true }, 'PromotedAtStart', true],
   [{ workflowAfter: '10s', hasLimit: true, hasWorkflowQuota: false }, 'Workflow', true],
   [{ workflowAfter: '10s', hasLimit: true, isOffloaded: true }, 'PromotedAtStart', true],
+  [{ workflowAfter: '10s', hasLimit: true, hasSealKey: false }, 'AwaitingQuota', false],
 ] as const)(
   'a canvas from a Celery client gets a Workflow object or stays only in Redis, depending on settings and quota (given %j: %s)',
   (facts, storage, usesQuota) => {
