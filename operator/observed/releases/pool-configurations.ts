@@ -2,6 +2,7 @@
 // contents each pod started. The operator may get these objects, but not watch them.
 import { createHmac } from 'node:crypto';
 import { errorText } from '#core/base/error-text.ts';
+import type { Timers } from '#core/base/timers.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { keyOf } from '#io/kube/object.ts';
@@ -12,12 +13,15 @@ import { appSourcesOf, readSource, type TemplateSource } from './template-source
 
 /** A pod that has started since a reading causes the next one sooner. */
 const maxAgeMs = 2_000;
+/** Begun runs must continue while the API server is silent, so they wait no longer for a reading. */
+const maxWaitMs = 10_000;
+const overdue = { problem: "the API server does not respond to the read of a pool's ConfigMaps and Secrets" };
 
 interface Deps {
   readonly client: Pick<KubeClient, 'call'>;
   readonly reflectors: Pick<Reflectors, 'deployments' | 'pods'>;
   readonly sealKeys: Pick<SealKeys, 'load'>;
-  readonly nowMs: () => number;
+  readonly timers: Pick<Timers, 'nowMs' | 'after'>;
 }
 
 /** A keyed digest of the data, which is empty for a template without sources, or why it is not known. */
@@ -31,11 +35,14 @@ interface Reading {
   readonly sources: readonly TemplateSource[];
   readonly startIds: ReadonlySet<string>;
   readonly contents: Promise<Contents>;
+  /** Undefined if the contents are overdue. */
+  readonly timely: Promise<Contents | undefined>;
 }
 
 export class PoolConfigurations {
   readonly #deps: Deps;
   readonly #readings = new Map<string, Reading>();
+  readonly #overdue = new Set<Promise<Contents>>();
 
   constructor(deps: Deps) {
     this.#deps = deps;
@@ -46,7 +53,9 @@ export class PoolConfigurations {
     const sources = appSourcesOf(this.#deps.reflectors.deployments.get(keyOf(pool)));
     if (sources.length === 0) return { digest: '' };
     const started = pods.filter(hasStarted);
-    const { starts, ...configuration } = await this.#readingOf(pool, sources, started).contents;
+    const contents = this.#overdue.size > 0 ? undefined : await this.#readingOf(pool, sources, started).timely;
+    if (contents === undefined) return overdue;
+    const { starts, ...configuration } = contents;
     const old = started.find((pod) => starts.get(startIdOf(pod)) !== configuration.digest);
     if (configuration.digest === undefined || old === undefined) return configuration;
     const advice = `restart the pods of WorkerPool ${pool.metadata.name}`;
@@ -54,16 +63,30 @@ export class PoolConfigurations {
   }
 
   #readingOf(pool: WorkerPool, sources: readonly TemplateSource[], asked: readonly Pod[]): Reading {
-    const { reflectors, nowMs } = this.#deps;
+    const { reflectors, timers } = this.#deps;
     const last = this.#readings.get(keyOf(pool));
-    const isRecent = last?.sources === sources && nowMs() < last.atMs + maxAgeMs;
+    const isRecent = last?.sources === sources && timers.nowMs() < last.atMs + maxAgeMs;
     if (isRecent && asked.every((pod) => last.startIds.has(startIdOf(pod)))) return last;
     for (const key of this.#readings.keys()) if (!reflectors.deployments.get(key)) this.#readings.delete(key);
     const pods = reflectors.pods.group(keyOf(pool)).filter(hasStarted);
     const contents = this.#read(pool.metadata.namespace, sources, pods, last);
-    const reading = { atMs: nowMs(), sources, startIds: new Set(pods.map(startIdOf)), contents };
+    const startIds = new Set(pods.map(startIdOf));
+    const reading = { atMs: timers.nowMs(), sources, startIds, contents, timely: this.#unlessOverdue(contents) };
     this.#readings.set(keyOf(pool), reading);
     return reading;
+  }
+
+  #unlessOverdue(contents: Promise<Contents>): Reading['timely'] {
+    return new Promise((resolve) => {
+      const stop = this.#deps.timers.after(maxWaitMs, () => {
+        this.#overdue.add(contents);
+        resolve(undefined);
+      });
+      void contents.then(resolve).then(() => {
+        stop();
+        this.#overdue.delete(contents);
+      });
+    });
   }
 
   async #read(namespace: string, sources: Reading['sources'], pods: readonly Pod[], last?: Reading): Promise<Contents> {

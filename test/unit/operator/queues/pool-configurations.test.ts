@@ -13,6 +13,8 @@ const own = [buildConnectionVolume('arpeggio'), { name: 'arpeggio-launcher', con
 
 function open(volumes: readonly object[] = [...own, { name: 'settings', configMap: { name: 'settings' } }]) {
   const world = { nowMs: 0, key: 'key', model: 'a', writtenAt: 10, error: undefined as KubeError | undefined };
+  const timeouts = new Set<() => void>();
+  const server = { silence: Promise.resolve() };
   const pods: Pod[] = [];
   const paths: string[] = [];
   const call = ({ path }: KubeRequest): Promise<string> => {
@@ -22,14 +24,20 @@ function open(volumes: readonly object[] = [...own, { name: 'settings', configMa
       { time: at(9_999), fieldsV1: { 'f:metadata': {} } },
     ];
     const object = { metadata: { creationTimestamp: at(1), managedFields }, data: { MODEL: world.model } };
-    return world.error ? Promise.reject(world.error) : Promise.resolve(JSON.stringify(object));
+    return world.error ? Promise.reject(world.error) : server.silence.then(() => JSON.stringify(object));
   };
   const deployment = { spec: { template: { spec: { volumes } } } };
   const configurations = new PoolConfigurations({
     client: { call },
     reflectors: { deployments: { get: () => deployment }, pods: { group: () => pods } } as unknown as Reflectors,
     sealKeys: { load: () => Promise.resolve(Buffer.from(world.key)) },
-    nowMs: () => world.nowMs,
+    timers: {
+      nowMs: () => world.nowMs,
+      after: (_delayMs, timeOut) => {
+        timeouts.add(timeOut);
+        return () => timeouts.delete(timeOut);
+      },
+    },
   });
   const startPod = (second: number): void => {
     const status = { containerStatuses: [{ name: 'worker', state: { running: { startedAt: at(second) } } }] };
@@ -39,7 +47,7 @@ function open(volumes: readonly object[] = [...own, { name: 'settings', configMa
     Object.assign(world, { nowMs: world.nowMs + 5_000 }, change);
     return configurations.of(pool, pods);
   };
-  return { pods, paths, startPod, readAfter };
+  return { pods, paths, server, timeouts, startPod, readAfter };
 }
 
 test('the launcher and the connection are no part of the configuration of a pool, and are not read', async () => {
@@ -92,4 +100,16 @@ test('a recent reading is reused, unless a pod has started since', async () => {
 test('a configuration that the operator may not read has no digest, and gives the refusal', async () => {
   const error = new KubeError('Forbidden', 'configmaps "settings" is forbidden');
   expect(await open().readAfter({ error })).toEqual({ problem: expect.stringContaining(error.message) as string });
+});
+
+test('a silent API server holds up only the first lookups, and gets no further reads until it responds', async () => {
+  const { readAfter, server, timeouts, paths } = open();
+  const { promise, resolve } = Promise.withResolvers<undefined>();
+  server.silence = promise;
+  const first = readAfter();
+  for (const timeOut of timeouts) timeOut();
+  const unknown = { problem: expect.stringContaining('does not respond') as string };
+  expect([await first, await readAfter(), paths.length]).toEqual([unknown, unknown, 1]);
+  resolve(undefined);
+  await expect.poll(() => readAfter()).toHaveProperty('digest');
 });
