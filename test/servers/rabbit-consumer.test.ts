@@ -375,6 +375,23 @@ describe('a worker on RabbitMQ', () => {
     await worker.settle(taken.map((each) => ended(each)));
   });
 
+  test('runs a call that repeats one that has just ended, although it woke a worker that could not take it', async () => {
+    const { queue, client, transport, open, left } = await place();
+    const woken = await open('pod-woken');
+    const other = await open('pod-other');
+    await transport.publish([message(queue, 'twice')]);
+    await other.settle((await other.claim(1)).map((each) => ended(each)));
+    const { call } = callOf(message(queue, 'twice').text, '');
+    await expect.poll(() => client.get(`${prefix}arp:call:${call}`)).toMatch(/^Over/);
+    const wake = woken.awaitWork(new AbortController().signal);
+    await transport.publish([message(queue, 'twice')]);
+    await wake;
+    await client.set(`${prefix}arp:rest:pod-woken`, '1');
+    expect(await woken.claim(1)).toEqual([]);
+    await expect.poll(left).toBe(1);
+    expect(idsOf(await other.claim(1))).toEqual(['twice']);
+  });
+
   test('is woken by a new message, and by a requeued one', async () => {
     const { queue, transport, open } = await place();
     const worker = await open('pod-h');

@@ -2,20 +2,19 @@
 // due yet. RabbitMQ has no way to peek, so the messages are fetched and then requeued. A message is early if its eta is
 // in the future.
 import type { Redis } from 'ioredis';
-import { markAsRepublished } from '#core/celery/amqp-message.ts';
 import { isEarly } from '#core/scaling/early-messages.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
-import { messageEta, messageId, messagePriority } from '../message-text.ts';
+import { messageEta } from '../message-text.ts';
 import { withBrokerErrors } from '../redis/broker-errors.ts';
 import { sampleLimits } from '../schedule.ts';
 import type { AmqpDelivery, AmqpTransport } from './amqp/amqp-transport.ts';
 import type { ExpiringMembers } from './expiring-members.ts';
-import { callOf } from './in-flight/call-identity.ts';
+import { repeatsRecentCall } from './in-flight/in-flight-recorder.ts';
 import type { QueueReader } from './amqp/queue-reader.ts';
 
 export interface SamplePorts {
-  readonly transport: Pick<AmqpTransport, 'tap' | 'publish'>;
+  readonly transport: Pick<AmqpTransport, 'tap'>;
   /** The Redis that has the in-flight records. */
   readonly client: Redis;
   readonly prefix: string;
@@ -58,32 +57,13 @@ async function takeWhileEarly(reader: QueueReader): Promise<readonly AmqpDeliver
   return taken;
 }
 
-/**
- * RabbitMQ marks a requeued message as redelivered, and workers drop such a message if an equal call has run. So a message
- * is republished instead if that could happen. Early ones always are, since their position does not matter and a
- * requeue counts against the queue's `delivery-limit`.
- */
+/** Early messages are republished, since their position does not matter and a requeue counts against `delivery-limit`. */
 async function requeueSample(ports: SamplePorts, reader: QueueReader, taken: readonly AmqpDelivery[]): Promise<void> {
-  const toRepublish: AmqpDelivery[] = [];
+  const records = { client: ports.client, keys: new BrokerKeys(ports.prefix) };
   for (const each of taken) {
-    if (isEarlyNow(each) || (!each.isRedelivered && (await hasRun(ports, each)))) toRepublish.push(each);
-    else reader.release(each, 'Back');
+    const isRepublished = isEarlyNow(each) || (await repeatsRecentCall(records, each).catch(() => true));
+    reader.release(each, isRepublished ? 'Republish' : 'Back');
   }
-  if (toRepublish.length === 0) return;
-  const outcomes = await ports.transport.publish(
-    toRepublish.map(({ queue, text, isRedelivered }) => {
-      return { queue, text: isRedelivered ? markAsRepublished(text) : text, priority: messagePriority(text) };
-    }),
-  );
-  for (const [at, each] of toRepublish.entries()) reader.release(each, outcomes[at] === 'Taken' ? 'Done' : 'Back');
-}
-
-/** Checks the keys in which the workers of both runtimes would find an earlier execution of a redelivered message. */
-async function hasRun({ client, prefix }: SamplePorts, { text, queue }: AmqpDelivery): Promise<boolean> {
-  const id = messageId(text);
-  if (id === undefined) return false;
-  const callKey = new BrokerKeys(prefix).call(callOf(text, id).call);
-  return client.exists(callKey, `${callKey}@${queue}`).then(Boolean, () => true);
 }
 
 function isEarlyNow({ text }: AmqpDelivery): boolean {

@@ -85,7 +85,7 @@ export interface AmqpTransport {
   /** See `OperatorBroker.deleteIfIdle`. */
   deleteIfIdle(queue: string, condition: IdleCondition): Promise<boolean>;
   /** Opens a reader for several queues. `onClosed` is called whenever one of its channels closes. */
-  feed(queues: readonly string[], onClosed?: () => void): AmqpFeed;
+  feed(queues: readonly string[], onClosed?: () => void, isRepeat?: QueueReaderOptions['isRepeat']): AmqpFeed;
   /** Opens a reader for single messages of one queue. The caller must close it. */
   tap(queue: string, onClosed?: () => void): QueueReader;
   /**
@@ -170,7 +170,7 @@ export function openAmqp(options: AmqpOptions): AmqpTransport {
     compare: (declaration) => compareQueue(working, declaration),
     publish: (messages, onLateConfirm) => publisher.publish(messages, onLateConfirm),
     ...countingMethods(counter, working),
-    feed: (queues, onClosed) => new QueuesFeed({ ...tapOptions, queues, onClosed }),
+    feed: (queues, onClosed, isRepeat) => new QueuesFeed({ ...tapOptions, queues, onClosed, isRepeat }),
     tap: (queue, onClosed) => new QueueReader({ ...tapOptions, queue, onClosed }),
     channel: (setup) => ReopeningChannel.keepOpen(publishing, setup),
     close: async () => {

@@ -58,6 +58,8 @@ export interface QueueReaderOptions {
   /** See `AmqpTransport`. A reader adds its queue when a refusal by the server shows that it is one. */
   readonly singleActiveQueues: Set<string>;
   readonly onClosed?: (() => void) | undefined;
+  /** `repeatsRecentCall`, for the pushed messages that are requeued. It never rejects. */
+  readonly isRepeat?: ((delivery: AmqpDelivery) => Promise<boolean>) | undefined;
 }
 
 /** Reads one queue on its own channel. */
@@ -74,7 +76,7 @@ export class QueueReader {
   #listening: Promise<void> = Promise.resolve();
   /** The messages that were pushed to the latest consumer of `listen`, until they are released. */
   #unreleased: AmqpDelivery[] = [];
-  readonly #resending = new Set<Promise<void>>();
+  readonly #releasing = new Set<Promise<void>>();
   readonly #prefetches = new WeakMap<Channel, number>();
 
   constructor(options: QueueReaderOptions) {
@@ -135,8 +137,11 @@ export class QueueReader {
    * Requeues the pushed messages that `take` has not returned, and those that arrive while the consumer is cancelled.
    */
   requeuePushed(): void {
+    const { isRepeat } = this.#options;
     const requeue = (): void => {
-      for (const delivery of this.#pushed.splice(0)) this.release(delivery, 'Back');
+      for (const each of this.#pushed.splice(0))
+        if (isRepeat === undefined) this.release(each, 'Back');
+        else this.#track(isRepeat(each).then((repeats) => this.release(each, repeats ? 'Republish' : 'Back')));
     };
     requeue();
     void this.#listening.then(requeue);
@@ -159,21 +164,21 @@ export class QueueReader {
     }
   }
 
-  release(delivery: AmqpDelivery, how: 'Done' | 'Back'): void {
+  release(delivery: AmqpDelivery, how: 'Done' | 'Back' | 'Republish'): void {
     const origin = this.#origins.get(delivery);
     // The server has already requeued what it delivered on a closed channel.
     if (origin === undefined) return;
     this.#origins.delete(delivery);
     this.#unreleased = this.#unreleased.filter((each) => each !== delivery);
     if (how === 'Done') ackOrNack(origin, 'ack');
-    else if (deliveryCountOf(origin.message) < MAX_REDELIVERIES) ackOrNack(origin, 'nack');
-    else this.#resend(delivery, origin);
+    else if (how === 'Back' && deliveryCountOf(origin.message) < MAX_REDELIVERIES) ackOrNack(origin, 'nack');
+    else this.#track(this.#resend(delivery, origin));
   }
 
   async close(): Promise<void> {
     await this.#listening;
     this.requeuePushed();
-    await Promise.all(this.#resending);
+    while (this.#releasing.size > 0) await Promise.all(this.#releasing);
     await this.#channel.close();
   }
 
@@ -276,15 +281,16 @@ export class QueueReader {
     return delivery;
   }
 
-  /** Republishes the message instead of requeueing it, because it may be close to the queue's delivery limit. */
-  #resend({ queue, text }: AmqpDelivery, origin: Origin): void {
-    const priority = (origin.message.properties.priority as number | undefined) ?? 0;
-    const sending = this.#options
-      .resend({ queue, priority, text: markAsRepublished(text) })
-      .catch((): PublishOutcome => 'Unknown')
-      .then((outcome) => ackOrNack(origin, outcome === 'Taken' ? 'ack' : 'nack'))
-      .finally(() => this.#resending.delete(sending));
-    this.#resending.add(sending);
+  /** Unlike a requeue, this counts against no delivery limit, and a first delivery is not marked as redelivered. */
+  async #resend({ queue, text, isRedelivered, priority = 0 }: AmqpDelivery, origin: Origin): Promise<void> {
+    const copy = { queue, priority, text: isRedelivered ? markAsRepublished(text) : text };
+    const outcome = await this.#options.resend(copy).catch((): PublishOutcome => 'Unknown');
+    ackOrNack(origin, outcome === 'Taken' ? 'ack' : 'nack');
+  }
+
+  #track(release: Promise<void>): void {
+    this.#releasing.add(release);
+    void release.finally(() => this.#releasing.delete(release));
   }
 
   #forget(channel: Channel): void {

@@ -9,6 +9,7 @@ import { callOf, type Call } from './call-identity.ts';
 import {
   InFlightRecorder,
   overSeconds,
+  repeatsRecentCall,
   type InFlightRecorderOptions,
   type TaggedMessage,
 } from './in-flight-recorder.ts';
@@ -41,9 +42,11 @@ export class ClaimedMessages {
 
   constructor(options: ClaimedMessagesOptions) {
     this.recorder = new InFlightRecorder(options);
-    this.feed = options.transport.feed(options.queues, () => {
-      this.recordEnded(this.#recent.takeAll(), overSeconds.unheard).catch(() => undefined);
-    });
+    this.feed = options.transport.feed(
+      options.queues,
+      () => void this.recordEnded(this.#recent.takeAll(), overSeconds.unheard).catch(() => undefined),
+      (delivery) => repeatsRecentCall(options, delivery).catch(() => false),
+    );
   }
 
   add(message: Omit<ClaimedMessage, 'atMs' | keyof Call>): ClaimedMessage {

@@ -10,7 +10,7 @@ import type { BrokerKeys } from '../../broker-keys.ts';
 import { finishOnRabbitLua, keepOnRabbitLua, takeFromRabbitLua } from '../../lua-scripts.ts';
 import { endsWithResult, isFromExchange, wasRouted } from '../../message-text.ts';
 import { withBrokerErrors } from '../../redis/broker-errors.ts';
-import type { Call } from './call-identity.ts';
+import { callOf, type Call } from './call-identity.ts';
 
 const take = redisScript(takeFromRabbitLua);
 const finish = redisScript(finishOnRabbitLua);
@@ -162,6 +162,18 @@ export function mayBeCopy({
   isRedelivered?: boolean;
 }): boolean {
   return isRedelivered || text.includes('"redelivered":true');
+}
+
+/**
+ * Whether a first delivery equals a call that runs or has just ended. Workers would drop it as a copy of that call if
+ * it were requeued, because RabbitMQ then marks it as redelivered.
+ */
+export async function repeatsRecentCall(
+  { client, keys }: Pick<InFlightRecorderOptions, 'client' | 'keys'>,
+  { text, queue, isRedelivered }: { readonly text: string; readonly queue: string; readonly isRedelivered: boolean },
+): Promise<boolean> {
+  const key = keys.call(callOf(text, '').call);
+  return !isRedelivered && (await client.exists(key, `${key}@${queue}`)) > 0;
 }
 
 function requestOf(requested: VerdictRequest): object {
