@@ -4,6 +4,7 @@ import { mapTask } from '#core/from-celery/map-task.ts';
 import { isPlainObject } from '#worker/tasks/values/copy-value.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
 import { checkedGroup, checkedMap, type GroupOptions, type MapOptions } from './call-options.ts';
+import type { Batched } from '#worker/tasks/task.ts';
 import { Canvas, contentsOf, composedContents, type CanvasContents } from './canvas.ts';
 import { encodeNamed, nodeOf, type CanvasNode } from './canvas-node.ts';
 import type {
@@ -102,9 +103,12 @@ export function map(each: unknown, second?: unknown, third?: unknown): Step {
   return new Canvas(composedContents(nodeOf(mapTask, { parts: { each: inner.node }, kwargs }), [inner]));
 }
 
-type MapItems<Each extends Step, Options> = 'batch' extends keyof Options ? BatchItemsFor<Each> : ItemsFor<Each>;
+/** The signature of a task with `batchSize` already has the types of one item. */
+type TakesList<Each, Options> = Each extends Batched ? false : 'batch' extends keyof Options ? true : false;
+type MapItems<Each extends Step, Options> =
+  TakesList<Each, Options> extends true ? BatchItemsFor<Each> : ItemsFor<Each>;
 type MapOutput<Each extends Step, Options> = OrNull<
-  'batch' extends keyof Options ? BatchOutput<Each> : OutputOf<Each>[],
+  TakesList<Each, Options> extends true ? BatchOutput<Each> : OutputOf<Each>[],
   Options
 >;
 

@@ -2,6 +2,7 @@
 // `s`, `si`, `map`, `starmap` and `chunks`.
 import type { TaskContext } from '#worker/tasks/context.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
+import type { Batched } from '#worker/tasks/task.ts';
 import type { AsyncResult } from './async-result.ts';
 import type { CallOptions, SendOptions } from './call-options.ts';
 import { Canvas, Signature, type CanvasContents, type Sender } from './canvas.ts';
@@ -20,9 +21,18 @@ type WithoutContext<Params extends unknown[]> = Params extends [infer First, ...
       : Params
   : Params;
 
+type WithOneItem<Params extends unknown[]> = Params extends [readonly (infer Item)[], ...infer Rest]
+  ? [item: Item, ...Rest]
+  : Params;
+
+/** An error in the list fails its call. Without a list, each call gets null. */
+type OneResult<Results> = Results extends ArrayLike<infer Result> ? Exclude<Result, Error> : Results;
+
 /** The task that calls a function of this type. */
 export type RemoteTaskOf<Call> = Call extends (...args: infer Params) => infer Result
-  ? RemoteTask<WithoutContext<Params>, Received<Awaited<Result>>>
+  ? Call extends Batched
+    ? RemoteTask<WithOneItem<WithoutContext<Params>>, Received<OneResult<Awaited<Result>>>, Batched>
+    : RemoteTask<WithoutContext<Params>, Received<Awaited<Result>>>
   : never;
 
 /** The tasks of a module, by the names of its exports. */
@@ -30,8 +40,8 @@ export type RemoteTasks<Module> = {
   readonly [Name in keyof Module as Module[Name] extends AnyFunction ? Name : never]: RemoteTaskOf<Module[Name]>;
 };
 
-/** A task that is defined on the workers, in TypeScript or in Python. */
-export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown> {
+/** A task that is defined on the workers, in TypeScript or in Python. `Mark` is `Batched` for one with `batchSize`. */
+export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown, Mark = unknown> {
   /** The task's name in messages. */
   readonly name: string;
   readonly #options: CallOptions;
@@ -44,8 +54,11 @@ export class RemoteTask<Params extends unknown[] = unknown[], Result = unknown> 
   }
 
   /** A signature with the last arguments of the task. The previous step, or `delay`, supplies the first ones. */
-  s<Own extends LastArguments<Params>>(...args: Own): Signature<Missing<Params, Own>, Result> {
-    return new Signature(this.#contents(this.name, { args: encodeArguments(args) }));
+  s<Own extends LastArguments<Params>>(...args: Own): Signature<Missing<Params, Own>, Result> & Mark {
+    const signature = new Signature<Missing<Params, Own>, Result>(
+      this.#contents(this.name, { args: encodeArguments(args) }),
+    );
+    return signature as typeof signature & Mark;
   }
 
   /** An immutable signature with all arguments. It ignores the result of the previous step. */

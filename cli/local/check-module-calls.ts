@@ -1,6 +1,7 @@
 // Part of `arpeggio check --tasks`: compares the arguments of steps with the parameters of TypeScript tasks, by the
 // rules with which a worker binds them.
 import { errorText } from '#core/base/error-text.ts';
+import { itemIn } from '#worker/tasks/calls/batch-results.ts';
 import type { TaskInfo } from '#worker/tasks/task-options.ts';
 import { bindArguments } from '#worker/tasks/values/bind-arguments.ts';
 import type { Finding } from '../manifest/finding.ts';
@@ -26,11 +27,13 @@ export function checkModuleCalls(checked: CheckResult, tasks: readonly TaskInfo[
 function checkCall(
   { step, finding }: ManifestStep,
   { front, inFront, args, keywords }: CallShape,
-  { parameters = [], maxArguments = Infinity }: TaskInfo,
+  { parameters = [], maxArguments = Infinity, batching }: TaskInfo,
 ): readonly Finding[] {
   const count = (front === 'Failure' ? ERRBACK_ARGUMENTS : inFront) + args;
   try {
-    bindArguments(Array.from({ length: count }), Object.fromEntries(keywords.map((name) => [name, 0])), parameters);
+    const named = Object.fromEntries(keywords.map((name) => [name, 0]));
+    const bound = bindArguments(Array.from({ length: count }), named, parameters);
+    if (batching !== undefined) itemIn(bound, 0, step.task);
   } catch (error) {
     const message = `${step.task} would fail with TypeError: ${errorText(error)}`;
     return [finding({ severity: 'error', message }, '.kwargs')];

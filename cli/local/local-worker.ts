@@ -23,6 +23,11 @@ export interface LocalWorkerOptions {
 /** The worker's Celery node name, which readers of results see. */
 const hostname = 'local@arpeggio';
 
+/** How many calls the slots can run at once. Backpressure must let enough wait to fill their batches. */
+export function concurrencyInCalls(concurrency: number, tasks: TaskInfos): number {
+  return concurrency * Math.max(1, ...tasks.values().map(({ batching }) => batching?.size ?? 1));
+}
+
 /** Returns the `TaskWorker` of the worker image, connected to the in-memory broker and stores. */
 export function openLocalWorker(options: LocalWorkerOptions): TaskWorker {
   const { local, queues, concurrency, threads, inline, tasks, clock, newId, log } = options;

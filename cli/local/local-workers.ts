@@ -16,7 +16,7 @@ import { isMap } from '#worker/tasks/calls/run-map.ts';
 import { Unusable } from '../exit-code.ts';
 import type { LocalCache } from './local-cache.ts';
 import { openLocalEngine, type LocalEngine } from './local-engine.ts';
-import { openLocalWorker } from './local-worker.ts';
+import { concurrencyInCalls, openLocalWorker } from './local-worker.ts';
 import { stepMemberKey, type ParsedPulledRun } from './pulled-run.ts';
 import type { PythonTarget } from './python/select-python.ts';
 import { PythonTasks, type PythonTasksOptions } from './python/python-tasks.ts';
@@ -63,7 +63,7 @@ export class LocalWorkers {
     const { clock, log, cache, releases, concurrency, modules, choice } = options;
     const isForPython = (text: string): boolean =>
       choice !== undefined && (modules === undefined || !modules.tasks.has(taskNameOf(text) ?? ''));
-    const slots = concurrency * [modules, choice].filter((each) => each !== undefined).length;
+    const slots = (modules ? concurrencyInCalls(concurrency, modules.tasks) : 0) + (choice ? concurrency : 0);
     return new LocalWorkers(options, await openLocalEngine({ clock, log, slots, cache, releases, isForPython }));
   }
 
@@ -118,6 +118,7 @@ export class LocalWorkers {
 
   #hasWork(python: PythonTasks): boolean {
     if (!python.worker.isIdle || (this.#typeScript?.busy ?? 0) > 0) return true;
+    if (this.#typeScript?.batches.isEmpty === false) return true;
     const hasQueued = this.#options.queues.names.some((queue) => this.local.broker.count(queue) > 0);
     return hasQueued || this.#delayedTasks(python).some(({ inMs }) => inMs <= sentTaskHorizonMs);
   }

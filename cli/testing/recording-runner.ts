@@ -50,22 +50,28 @@ export class RecordingRunner implements CallRunner {
   async run(call: TaskCall, support: CallSupport): Promise<Outcome> {
     const recorded = newCallRecord(call, this.#clock.nowMs());
     this.calls.push(recorded);
-    const work = this.#trackBusy();
-    const scope = { clock: this.#clock, signal: support.signal(), nap: work.rest, wake: work.resume };
     const hasValues = (given?: CallArguments): void => {
       if (given !== undefined) Object.assign(recorded, copyOf({ args: given.args, kwargs: given.named }));
       support.hasValues?.();
     };
-    const outcome = await withinCall(scope, () => this.#inline.run(call, { ...support, hasValues }));
-    work.end();
+    const outcome = await (support.batch?.join(call, support, (...all) => this.#runBusy(...all)) ??
+      this.#runBusy(call, { ...support, hasValues }));
     // The worker ignores what a task returns or throws after it has been stopped for good.
-    if (isHardStop(scope.signal.reason)) recorded.outcome = 'Stopped';
+    if (isHardStop(support.signal().reason)) recorded.outcome = 'Stopped';
     else close(recorded, outcome);
     return outcome;
   }
 
   close(): Promise<void> {
     return Promise.resolve();
+  }
+
+  async #runBusy(call: TaskCall, support: CallSupport): Promise<Outcome> {
+    const work = this.#trackBusy();
+    const scope = { clock: this.#clock, signal: support.signal(), nap: work.rest, wake: work.resume };
+    const outcome = await withinCall(scope, () => this.#inline.run(call, support));
+    work.end();
+    return outcome;
   }
 
   /** Counts one call as busy. After `end`, code that the task left running no longer holds up the clock. */

@@ -6,7 +6,7 @@ import { LocalRun } from '../local/local-run.ts';
 import { assertValidAnswers, testSignalOf } from '../local/local-signals.ts';
 import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { openLocalEngine } from '../local/local-engine.ts';
-import { openLocalWorker } from '../local/local-worker.ts';
+import { concurrencyInCalls, openLocalWorker } from '../local/local-worker.ts';
 import { routedQueueOf } from '../check/routed-queue.ts';
 import { registryOf, type Registry } from '#worker/tasks/registry.ts';
 import { parametersOf } from '#worker/tasks/values/parameters.ts';
@@ -54,7 +54,7 @@ export async function startWorkflow(workflow: GivenWorkflow, options: TestOption
     clock,
     cache,
     log: silentLog,
-    slots: concurrency,
+    slots: concurrencyInCalls(concurrency, infos),
     sweepIntervalMs: testSweepIntervalMs,
   });
   const worker = {

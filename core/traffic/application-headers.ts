@@ -5,23 +5,34 @@ import { contextHeaders, ignoredHeaders, nestingHeaders, protocolHeaders } from 
 
 export type Header = readonly [name: string, value: JsonText];
 
-/** Returns the headers that may change the result of a call. A name may occur more than once. */
-export function applicationHeadersOf(headers: Iterable<Header>): readonly Header[] {
-  return [...headers].filter(([name]) => !protocolHeaders.includes(name)).flatMap(flatten);
+/**
+ * Returns the headers that may change the result of a call. A name may occur more than once. `alsoIgnored` is matched
+ * like `ignoredHeaders`.
+ */
+export function applicationHeadersOf(
+  headers: Iterable<Header>,
+  alsoIgnored: readonly string[] = [],
+): readonly Header[] {
+  const ignored = alsoIgnored.length === 0 ? ignoredHeaders : [...ignoredHeaders, ...alsoIgnored.map(normalize)];
+  return [...headers].filter(([name]) => !protocolHeaders.includes(name)).flatMap((each) => flatten(each, ignored));
 }
 
-function flatten(header: Header): readonly Header[] {
+function normalize(name: string): string {
+  return name.toLowerCase().replaceAll('-', '_');
+}
+
+function flatten(header: Header, ignored: readonly string[]): readonly Header[] {
   const [name, value] = header;
-  const normalized = name.toLowerCase().replaceAll('-', '_');
-  if (value === nullText || isIgnored(normalized)) return [];
+  const normalized = normalize(name);
+  if (value === nullText || isIgnored(normalized, ignored)) return [];
   const nested = nestingHeaders.includes(name) ? entries(value) : undefined;
   const members = contextHeaders.includes(normalized) ? membersOf(header) : undefined;
   const inner = nested ?? members;
-  return inner === undefined ? [header] : [...inner].flatMap(flatten);
+  return inner === undefined ? [header] : [...inner].flatMap((each) => flatten(each, ignored));
 }
 
-function isIgnored(name: string): boolean {
-  return ignoredHeaders.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
+function isIgnored(name: string, ignored: readonly string[]): boolean {
+  return ignored.some((each) => (each.endsWith('*') ? name.startsWith(each.slice(0, -1)) : name === each));
 }
 
 function membersOf([header, value]: Header): readonly Header[] | undefined {

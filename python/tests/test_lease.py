@@ -1,7 +1,9 @@
 import json
+import time
 from unittest.mock import Mock
 
 import pytest
+from celery.worker import state
 
 from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.endings.ending import Ending
@@ -27,6 +29,19 @@ def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stoppe
     assert reported() == (len(early), early, 1)
     conclusion.on_code_stopped(request)
     assert reported() == (0, [], 0)
+
+
+def test_a_worker_reports_a_batch_of_single_calls_as_one_running_task_and_the_time_that_they_share(monkeypatch):
+    batch = {'arpeggio_batch_key': 'key', 'arpeggio_batch_size': 4, 'arpeggio_ending': None, 'request_dict': {}}
+    requests = [Mock(**batch, arpeggio_batch_index=index, time_start=98.0) for index in range(4)]
+    monkeypatch.setattr(time, 'time', lambda: 100.0)
+    monkeypatch.setattr(state, 'active_requests', set(requests))
+    work = WorkDone()
+    assert work.totals() == {'ended': 0, 'workedMs': 2000, 'running': 1}
+    for request in requests:
+        work.count_end(request)
+        state.active_requests.remove(request)
+    assert work.totals() == {'ended': 4, 'workedMs': 2000, 'running': 0, 'sharedMs': 6000}
 
 
 def test_a_worker_reports_rabbitmq_as_unreachable_while_its_connection_is_silent_or_closed():

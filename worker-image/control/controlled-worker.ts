@@ -3,6 +3,7 @@
 import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import type { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import type { TaskInfos } from '../runtime/runners/call-runner.ts';
+import type { WaitingBatches } from '../runtime/batching/waiting-batches.ts';
 import type { DelayBuffer } from '../runtime/intake/delay-buffer.ts';
 import type { RateLimits } from '../runtime/intake/rate-limits.ts';
 import type { ServedQueues } from '../runtime/intake/served-queues.ts';
@@ -19,6 +20,7 @@ export interface ControlledWorker {
   readonly startedMs: number;
   readonly runs: Pick<TaskExecutor, 'running' | 'tally'>;
   readonly delayed: Pick<DelayBuffer, 'held'>;
+  readonly batches: Pick<WaitingBatches, 'calls'>;
   readonly tasks: TaskInfos;
   readonly queues: Pick<ServedQueues, 'names' | 'add' | 'cancel'>;
   readonly revoked: readonly string[];

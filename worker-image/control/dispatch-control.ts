@@ -3,7 +3,7 @@
 import { revokeUniqueCommand } from '#core/celery/headers/running-primary.ts';
 import { unknownMethodError } from '#core/celery/control/inspection.ts';
 import type { ControlCommand, ControlledWorker, ControlPorts } from './controlled-worker.ts';
-import { active, queryTask, scheduled } from './inspect-tasks.ts';
+import { active, queryTask, reserved, scheduled } from './inspect-tasks.ts';
 import { activeQueues, clock, conf, memorySample, registered, report, stats } from './inspect-worker.ts';
 import {
   disableEvents,
@@ -62,8 +62,6 @@ const timeLimit: ControlCommand = ({ arguments: args }, worker) => {
   return { ok: 'time limits set successfully' };
 };
 
-/** Always empty: every message that this worker holds is either running or scheduled. */
-const reserved: ControlCommand = () => [];
 const revoked: ControlCommand = (_request, worker) => worker.revoked;
 
 /** The handlers by Celery's command names. Old clients use a second name for some. */

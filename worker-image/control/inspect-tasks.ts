@@ -1,4 +1,4 @@
-// Handles the `celery inspect` commands that list a worker's tasks: `active`, `scheduled` and `query_task`.
+// Handles the `celery inspect` commands that list a worker's tasks: `active`, `reserved`, `scheduled` and `query_task`.
 import { errorText } from '#core/base/error-text.ts';
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -20,6 +20,10 @@ export const active: ControlCommand = ({ arguments: args }, { runs, settings }) 
   }));
 };
 
+/** The calls that wait for their batch. Every other message that this worker holds is running or scheduled. */
+export const reserved: ControlCommand = (_request, { batches, settings }) =>
+  batches.calls.map(({ message }) => taskInfo(message, settings));
+
 /**
  * The tasks that wait for their eta in this worker and, unless the request comes from the operator, the first ones in
  * the schedule of its queues.
@@ -38,11 +42,14 @@ export const scheduled: ControlCommand = ({ arguments: args }, worker) => {
     .catch((error: unknown) => ({ error: `the scheduled tasks cannot be read: ${errorText(error)}` }));
 };
 
-/** For each of the given ids that this worker knows: whether the task is active or scheduled, and its details. */
+/** For each of the given ids that this worker knows: its state, and its details. */
 export const queryTask: ControlCommand = ({ arguments: args }, worker) => {
   const { ids } = args;
   const requestedIds = new Set<unknown>(Array.isArray(ids) ? (ids as unknown[]) : [ids]);
-  return Object.fromEntries([...runningOf(worker, requestedIds), ...waitingOf(worker, requestedIds)]);
+  const inBatches = worker.batches.calls
+    .filter(({ message }) => requestedIds.has(message.id))
+    .map(({ message }): TaskEntry => [message.id, ['reserved', taskInfo(message, worker.settings)]]);
+  return Object.fromEntries([...runningOf(worker, requestedIds), ...inBatches, ...waitingOf(worker, requestedIds)]);
 };
 
 type TaskEntry = readonly [id: string, [state: string, info: object]];

@@ -90,6 +90,10 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
     this.#post({ kind: 'Room', capacity, isolatesSuspect: cause === 'Suspect' });
   }
 
+  reportBatchSizes(sizes: Readonly<Record<string, number>> | undefined): void {
+    this.#post({ kind: 'BatchSizes', sizes });
+  }
+
   reportGpu(report: GpuReport): void {
     this.#post({ kind: 'Gpu', report });
   }

@@ -27,6 +27,7 @@ export type ToLeaseThread =
   | { readonly kind: 'Held'; readonly took: readonly string[]; readonly released: readonly string[] }
   /** The current capacity: how many tasks may run at present. Undefined means the worker's full concurrency. */
   | { readonly kind: 'Room'; readonly capacity: number | undefined; readonly isolatesSuspect: boolean }
+  | { readonly kind: 'BatchSizes'; readonly sizes: Readonly<Record<string, number>> | undefined }
   | { readonly kind: 'Startup'; readonly report: StartupReport }
   | { readonly kind: 'Gpu'; readonly report: GpuReport }
   /** Redis has just refused a write that the worker repeats. */

@@ -59,6 +59,7 @@ const { work } = new TaskCounters(heartbeatData.tally);
 const held = new Set<string>();
 let startup: StartupReport = {};
 let { gpu } = workerData as LeaseThreadData;
+let batchSizes: LeaseReport['batchSizes'];
 let isOnline = false;
 let capacity: number | undefined;
 let isolatesSuspect = false;
@@ -80,7 +81,7 @@ async function renew(): Promise<void> {
     const lacksResults = performance.now() - pingedAtMs >= resultsPing.withinMs ? true : undefined;
     const clockOffsetMs = clusterClock.offsetMs() || undefined;
     const missing = await lease.renew(
-      { ...text, refusedWrite, lacksBroker, lacksResults, clockOffsetMs, ...gpuFields() },
+      { ...text, batchSizes, refusedWrite, lacksBroker, lacksResults, clockOffsetMs, ...gpuFields() },
       tags,
     );
     void clusterClock.measureIfDue();
@@ -126,6 +127,7 @@ function trackInFlight(message: ToLeaseThread): void {
     for (const tag of message.released) held.delete(tag);
   }
   if (message.kind === 'Startup') startup = message.report;
+  if (message.kind === 'BatchSizes') batchSizes = message.sizes;
   if (message.kind === 'Gpu') gpu = message.report;
   if (message.kind === 'Room') ({ capacity, isolatesSuspect } = message);
   if (message.kind === 'Refusal') refusal = { reply: message.reply, untilMs: performance.now() + refusalReport.ms };

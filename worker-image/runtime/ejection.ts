@@ -68,6 +68,12 @@ export class Ejection {
     return this.#report({ task: message.task, call: callOf(message).id, errorType: exception.type, error, isFatal });
   }
 
+  /** Like `ended`, but only for an error after which the worker restarts. */
+  reportIfFatal(message: TaskMessage, outcome: Outcome): Promise<void> | undefined {
+    const exception = exceptionOf(outcome);
+    return exception !== undefined && this.#isFatal(exception) ? this.ended(message, outcome, 0) : undefined;
+  }
+
   #recordSuccess(message: TaskMessage, beganMs: number): void {
     this.#succeeded.set(message.task, beganMs);
     const { id, isRetry } = callOf(message);

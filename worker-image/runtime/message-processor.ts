@@ -18,6 +18,8 @@ import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import { AttemptEventReporter } from './reporting/attempt-events.ts';
 import { settleUnreadable } from './intake/unreadable-message.ts';
+import { SharedRun } from './batching/shared-run.ts';
+import type { WaitingCall } from './batching/waiting-batches.ts';
 import { Ejection } from './ejection.ts';
 import type { SkippedCalls } from './intake/skipped-calls.ts';
 import { handleCarrier } from './errback-carrier.ts';
@@ -71,6 +73,7 @@ export class MessageProcessor {
   readonly #primaryWatcher: PrimaryWatcher | undefined;
   readonly #context: Required<Omit<SettleContext, 'nowMs'>>;
   #busy = 0;
+  #runningBatches = 0;
   #reportedCapacity = Infinity;
   /**
    * The suspects among the messages: tasks that may be the reason for a worker's death. Maps the tag of each to the
@@ -103,15 +106,15 @@ export class MessageProcessor {
     this.#context = { newId: ports.newId, arityOf, defaultsOf, origin: settings.hostname };
   }
 
-  /** The number of messages that are being handled. */
+  /** The number of messages that are being handled. A batch counts as one. */
   get busy(): number {
     return this.#busy;
   }
 
-  /** Undefined beside a suspect or in an ejected pod, where the end of a task changes the capacity. */
+  /** Undefined beside a suspect or in an ejected pod, where the end of a task changes the capacity, and beside a batch. */
   get freeing(): FreeingSlots | undefined {
     const isLimited = this.#suspectLimits.size > 0 || (this.ejection?.capacity ?? Infinity) < Infinity;
-    return isLimited ? undefined : this.#settler.freeing;
+    return isLimited || this.#runningBatches > 0 ? undefined : this.#settler.freeing;
   }
 
   /** How many tasks may run at once because of suspects; `Infinity` when there are none. */
@@ -127,6 +130,30 @@ export class MessageProcessor {
     meter?.began(ports.nowMs());
     const work = this.#handleIfRedelivered(delivery, received) ?? this.#handle(delivery, received);
     void this.#occupySlot(delivery, work, meter);
+  }
+
+  /** Runs calls in one slot, which is free again when all of them are released. */
+  async handleBatch(calls: readonly WaitingCall[], message: TaskMessage): Promise<void> {
+    const { ports, runs } = this.#options;
+    const beganMs = ports.nowMs();
+    const batch = new SharedRun({
+      message,
+      clock: ports,
+      reportIfFatal: (outcome) => this.ejection?.reportIfFatal(message, outcome),
+    });
+    this.#busy += 1;
+    this.#runningBatches += 1;
+    runs.tally.work.began(beganMs);
+    await Promise.all(
+      calls.map(async ({ delivery, message: each }) => {
+        this.#attemptEvents?.began(delivery, each);
+        await this.#run(delivery, each, beganMs, batch).catch((error: unknown) => this.#logUnhandled(delivery, error));
+        this.#release(delivery);
+      }),
+    );
+    runs.tally.work.endedBatch(calls.length, beganMs, ports.nowMs());
+    this.#runningBatches -= 1;
+    this.#freeSlot();
   }
 
   /** Puts a message at the back of its queue. */
@@ -168,10 +195,15 @@ export class MessageProcessor {
     try {
       await work;
     } catch (error) {
-      ports.log.error({ err: error, tag: delivery.tag }, 'a message could not be handled');
+      this.#logUnhandled(delivery, error);
     }
     meter?.ended(ports.nowMs());
     this.#release(delivery);
+    this.#freeSlot();
+  }
+
+  #logUnhandled({ tag }: Delivery, error: unknown): void {
+    this.#options.ports.log.error({ err: error, tag }, 'a message could not be handled');
   }
 
   /**
@@ -188,13 +220,16 @@ export class MessageProcessor {
   #release(delivery: Delivery): void {
     const { tag } = delivery;
     this.#attemptEvents?.ended(delivery);
-    const { ports, runs, onRelease } = this.#options;
-    this.#busy -= 1;
+    const { ports, runs } = this.#options;
     this.#suspectLimits.delete(tag);
-    this.reportCapacity();
     runs.takeLost(tag);
     ports.lease.released([tag]);
-    onRelease();
+  }
+
+  #freeSlot(): void {
+    this.#busy -= 1;
+    this.reportCapacity();
+    this.#options.onRelease();
     if (this.#busy === 0) this.#onIdle?.();
   }
 
@@ -244,15 +279,17 @@ export class MessageProcessor {
     }
   }
 
-  async #run(delivery: Delivery, message: TaskMessage, beganMs: number): Promise<void> {
+  async #run(delivery: Delivery, message: TaskMessage, beganMs: number, batch?: SharedRun): Promise<void> {
     const { runs, events } = this.#options;
     const watcher = isAwaited(message) ? this.#primaryWatcher : undefined;
     events.started(message);
     watcher?.began(message);
-    const outcome = await runs.run(delivery, message);
+    const outcome = await runs.run(delivery, message, message.id, batch);
     watcher?.ended(message, { mayRunAgain: outcome.kind === 'Retried' || outcome.kind === 'Requeued' });
     // The verdict comes first, because the worker could otherwise claim the task's retry.
-    const verdict = this.ejection?.ended(message, outcome, beganMs);
+    const verdict = batch
+      ? batch.reportOnce(outcome, () => this.ejection?.ended(message, outcome, beganMs))
+      : this.ejection?.ended(message, outcome, beganMs);
     if (verdict !== undefined) await verdict;
     await this.#end(delivery, message, { outcome, beganMs });
   }

@@ -51,6 +51,10 @@ export class TaskExecution {
     return this.#isRevoked;
   }
 
+  get isOverTime(): boolean {
+    return this.#isTimedOut || this.#reason === 'SoftTimeLimitExceeded';
+  }
+
   /** Asks the task to stop. Only the first reason counts. */
   stop(reason: StopReason): void {
     if (this.#reason !== undefined) return;
@@ -69,7 +73,7 @@ export class TaskExecution {
 
   /** Kills the task unless it stops by itself within `STOP_GRACE_MS`. */
   killAfterGrace(): void {
-    this.#timers.push(this.#after(STOP_GRACE_MS, () => this.#kill()));
+    this.#timers.push(this.#after(STOP_GRACE_MS, () => this.kill()));
   }
 
   /** Waits for the code of a revoked task, so that nothing which its limits exclude starts beside it. */
@@ -111,10 +115,10 @@ export class TaskExecution {
   #onHardLimit(): void {
     this.#isTimedOut = true;
     this.stop('TimeLimitExceeded');
-    this.#kill();
+    this.kill();
   }
 
-  #kill(): void {
+  kill(): void {
     this.#isKilled = true;
     this.#onKill?.();
   }

@@ -12,7 +12,7 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { formatLogLine } from '../logs/format-log-line.ts';
 import { isMap } from '../tasks/calls/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
-import type { CallSupport } from './runners/call-runner.ts';
+import type { CallSupport, RunsBatch } from './runners/call-runner.ts';
 import { LargeValues } from './large-values.ts';
 import { DeferredStartReports } from './reporting/deferred-start-reports.ts';
 import { taskCallOf, TaskExecution } from './task-execution.ts';
@@ -75,7 +75,7 @@ export class TaskExecutor {
    * Runs a task in this worker. `message` is the delivery's own message, or a call that the delivery asks for, such as
    * an errback. Never rejects.
    */
-  async run(delivery: Delivery, message: TaskMessage, calledBy = message.id): Promise<Outcome> {
+  async run(delivery: Delivery, message: TaskMessage, calledBy = message.id, batch?: RunsBatch): Promise<Outcome> {
     const info = this.#infoOf(message);
     const running = new TaskExecution(message, calledBy, this.#ports);
     const states = new StateWriter((text) => this.#store(message.id, text));
@@ -86,7 +86,10 @@ export class TaskExecutor {
     try {
       const refused = this.#values.refusalOf(message);
       if (refused !== undefined) return refused;
-      const outcome = await this.#call(message, info, { running, support: this.#supportOf(delivery, running, states) });
+      const outcome = await this.#call(message, info, {
+        running,
+        support: this.#supportOf(delivery, running, states, batch),
+      });
       if (outcome.kind !== 'Succeeded') return this.#closeLog(running, escalated(message, outcome));
       if (this.#ports.values === undefined) return this.#closeLog(running, outcome);
       return this.#closeLog(
@@ -187,10 +190,11 @@ export class TaskExecutor {
     return map.ok ? tasks.get(map.value.call.task) : undefined;
   }
 
-  #supportOf(delivery: Delivery, running: TaskExecution, states: StateWriter): CallSupport {
+  #supportOf(delivery: Delivery, running: TaskExecution, states: StateWriter, batch?: RunsBatch): CallSupport {
     const { message } = running;
     const { log, logs } = this.#ports;
     return {
+      batch,
       begin: () => (message.headers.has(referenceArgumentsHeader) ? undefined : running.begin()),
       hasValues: () => running.begin(),
       requestValues: (request) => this.#values.fetchFor(message, request),

@@ -41,6 +41,8 @@ export interface LeaseTracker {
    * where nothing scales the workers.
    */
   reportCapacity?(tasks: number | undefined): void;
+  /** Reports the largest batch of the tasks that the worker gets. Undefined while its calls run alone. */
+  reportBatchSizes?(sizes: Readonly<Record<string, number>> | undefined): void;
   /** Reports for a few seconds that Redis has refused a write with this reply. */
   reportRefusal?(reply: string): void;
 }

@@ -1,19 +1,21 @@
 // The main loop of the TypeScript worker: claims Celery messages while it has free slots, and starts, schedules or
 // holds each. `message-processor.ts` then runs the task, and stores and publishes what a Celery worker would. It also implements
 // revoking and draining.
+import { msOf } from '#core/base/iso-date.ts';
 import { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.ts';
 import { serveRemoteControl } from '../control/dispatch-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './runners/call-runner.ts';
+import { WaitingBatches, type WaitingCall } from './batching/waiting-batches.ts';
 import { MAX_CLAIM_SIZE, claimSizeFor } from './intake/claim-size.ts';
 import { DelayBuffer, delayedLimits } from './intake/delay-buffer.ts';
 import { EtaScheduler, type EtaMessage } from './intake/eta-scheduler.ts';
 import { requeue } from './intake/requeue-unstarted.ts';
 import { MessageProcessor, type ReadyMessage } from './message-processor.ts';
 import { RateLimits } from './intake/rate-limits.ts';
-import { triageMessage, type TriageDecision } from './intake/triage-message.ts';
+import { expiryNowMs, triageMessage, type TriageDecision } from './intake/triage-message.ts';
 import { Revocations } from './intake/revocations.ts';
 import { ServedQueues } from './intake/served-queues.ts';
 import { SkippedCalls, skippedWait } from './intake/skipped-calls.ts';
@@ -45,6 +47,8 @@ export class TaskWorker implements ControlledWorker {
   readonly queues: ServedQueues;
   readonly #processor: MessageProcessor;
   readonly #skipped: SkippedCalls;
+  readonly batches: WaitingBatches;
+  #reportedSizes: WaitingBatches['sizes'];
   /** Undefined if the broker has no schedule. */
   readonly #etaScheduler: EtaScheduler | undefined;
   readonly #revocations = new Revocations();
@@ -69,6 +73,7 @@ export class TaskWorker implements ControlledWorker {
     this.logicalClock = ports.logicalClock ?? new LogicalClock();
     this.runs = new TaskExecutor(ports, settings);
     this.delayed = new DelayBuffer(settings.delayed ?? delayedLimits, ports);
+    this.batches = new WaitingBatches(ports, MAX_DUE_PER_SLOT * settings.concurrency, () => this.#startBatches());
     this.#skipped = new SkippedCalls(this.delayed, this.queues, ports);
     this.rateLimits = new RateLimits({
       tasks: ports.tasks,
@@ -139,6 +144,7 @@ export class TaskWorker implements ControlledWorker {
   lose(tags: readonly string[]): void {
     const lost = new Set(tags.filter((tag) => !this.runs.lose(tag)));
     const released = this.delayed.release(({ delivery }) => lost.has(delivery.tag));
+    this.batches.release(({ delivery }) => lost.has(delivery.tag));
     this.#ports.lease.released([...tags, ...released.map(({ tag }) => tag)]);
   }
 
@@ -148,6 +154,7 @@ export class TaskWorker implements ControlledWorker {
     this.#etaScheduler?.revoke(ids);
     const all = new Set(ids);
     for (const delivery of this.delayed.release(({ id }) => all.has(id))) this.#resume(delivery);
+    for (const delivery of this.batches.release(({ message }) => all.has(message.id))) this.#resume(delivery);
     return terminate ? this.runs.terminate(all) : [];
   }
 
@@ -163,7 +170,7 @@ export class TaskWorker implements ControlledWorker {
     await this.#loop;
     this.#ports.consumer.drain?.();
     await this.#etaScheduler?.stop();
-    await requeue(this.delayed.release(), this.#ports);
+    await this.#requeueHeld();
     this.runs.beginDrain();
   }
 
@@ -190,6 +197,7 @@ export class TaskWorker implements ControlledWorker {
    * earlier could miss one for its own tasks.
    */
   async #listenAndConsume(): Promise<void> {
+    this.#reportBatchSizes();
     const { signal } = this.#stop;
     const stopped = new Promise<void>((resolve) => {
       signal.addEventListener('abort', () => resolve());
@@ -199,6 +207,10 @@ export class TaskWorker implements ControlledWorker {
     if (ejection !== undefined) await Promise.race([ejection.start(), stopped]);
     this.#ports.heart?.goOnline();
     await this.#consume();
+  }
+
+  #requeueHeld(): Promise<void> {
+    return requeue([...this.batches.release(), ...this.delayed.release()], this.#ports);
   }
 
   async #consume(): Promise<void> {
@@ -213,6 +225,7 @@ export class TaskWorker implements ControlledWorker {
       } catch (error) {
         log.warn({ error: (error as Error).message }, 'could not fetch messages from the broker; trying again');
         reportIfRefusal(this.#ports, error);
+        this.#startBatches();
         await pause(this.#ports, CLAIM_RETRY_MS);
       }
     }
@@ -221,20 +234,63 @@ export class TaskWorker implements ControlledWorker {
   /** With `settling`, the claim shares a round trip with the settlements that free its slots. */
   async #claim(running: number, settling: Promise<undefined> | undefined): Promise<void> {
     const { consumer } = this.#ports;
-    const free = this.#capacity - running;
-    const deliveries = await consumer.claim(Math.min(Math.max(free, this.#minClaimSize), MAX_CLAIM_SIZE), running);
+    const size = Math.min(
+      Math.max(this.batches.claimSizeFor(this.#capacity - running), this.#minClaimSize),
+      MAX_CLAIM_SIZE,
+    );
+    const deliveries = await consumer.claim(size, running);
     // If the settlements have failed, their slots stay in use, and `#dispatch` requeues the surplus.
     await settling;
     this.#processor.reportCapacity();
     // The worker was asked to stop while the claim was in progress.
     if (this.#stop.signal.aborted) return requeue(deliveries, this.#ports);
     // This pod is ejected, or will be removed soon. Another worker can wait until these messages are due.
-    if (consumer.isCordoned) await requeue(this.delayed.release(), this.#ports);
-    if (deliveries.length === 0) return consumer.awaitWork(this.#stop.signal);
+    if (consumer.isCordoned) await this.#requeueHeld();
+    if (deliveries.length === 0) {
+      this.#startBatches();
+      return consumer.awaitWork(this.#stop.signal);
+    }
     const minClaimSize = this.#minClaimSize;
     const isUseful = await this.#dispatch(deliveries);
+    this.#afterClaim(isUseful);
     if (!isUseful && this.#minClaimSize <= minClaimSize) await pause(this.#ports, NOTHING_DUE_PAUSE_MS);
     else if (consumer.isDrained === true && this.busy < this.#capacity) await consumer.awaitWork(this.#stop.signal);
+  }
+
+  /** If more calls may wait in the queue, the next claim adds them to their batch. */
+  #afterClaim(isUseful: boolean): void {
+    this.#reportBatchSizes();
+    const mayHaveMore = isUseful && this.#ports.consumer.isDrained !== true;
+    if (!mayHaveMore || !this.batches.wantsMore(this.#capacity - this.busy)) this.#startBatches();
+  }
+
+  #reportBatchSizes(): void {
+    if (this.batches.sizes !== this.#reportedSizes) this.#ports.lease.reportBatchSizes?.(this.batches.sizes);
+    this.#reportedSizes = this.batches.sizes;
+  }
+
+  #startBatches(): void {
+    while (!this.batches.isEmpty && this.busy < this.#capacity && !this.#stop.signal.aborted) {
+      const calls = this.batches.take(this.#capacity - this.busy);
+      if (calls === undefined) return;
+      this.#startBatch(calls);
+    }
+  }
+
+  #startBatch(calls: readonly WaitingCall[]): void {
+    const stale = calls.filter((call) => this.#isStale(call));
+    const ready = calls.filter((call) => !stale.includes(call));
+    const [first, second] = ready;
+    if (first !== undefined && second !== undefined) void this.#processor.handleBatch(ready, first.message);
+    else if (first !== undefined) this.#processor.handle(first.delivery, { todo: 'Run', message: first.message });
+    for (const { delivery } of stale) this.#route(delivery);
+  }
+
+  /** Whether a call has expired, or its pod was ejected, while it waited for its batch. */
+  #isStale({ message }: WaitingCall): boolean {
+    const { nowMs, clockOffsetMs } = this.#ports;
+    if (this.#processor.ejection?.skips(message.task) === true) return true;
+    return message.expires !== null && msOf(message.expires) <= expiryNowMs(message, { nowMs: nowMs(), clockOffsetMs });
   }
 
   /**
@@ -264,6 +320,12 @@ export class TaskWorker implements ControlledWorker {
 
   /** Handles a message that has waited. */
   #resume(delivery: Delivery): void {
+    this.#route(delivery);
+    // Calls that are due at the same time share a batch.
+    if (!this.batches.isEmpty) this.#ports.after(0, () => this.#startBatches());
+  }
+
+  #route(delivery: Delivery): void {
     const decision = this.#triage(delivery);
     if (decision.todo === 'Run' && this.#etaScheduler?.mayHaveLostData(delivery) === true)
       void this.#schedule([{ delivery, message: decision.message }]);
@@ -284,11 +346,14 @@ export class TaskWorker implements ControlledWorker {
   }
 
   #onRelease(): void {
+    this.#startBatches();
     while (this.busy < Math.max(1, this.#capacity) && !this.#stop.signal.aborted) {
       const due = this.delayed.takeDue();
       if (due === undefined) break;
       this.#resume(due);
     }
+    // An ejected pod may have no slot for long, and other pods can run these calls.
+    if (!this.batches.isEmpty && this.#capacity === 0) void requeue(this.batches.release(), this.#ports);
     this.#onSlotFree?.();
     // Node handles each further call of a promise's `resolve` in a slow hook.
     this.#onSlotFree = undefined;
@@ -302,10 +367,11 @@ export class TaskWorker implements ControlledWorker {
   /** Returns false if there is no slot for the message: all are in use, or a suspect limits the concurrency. */
   #start(delivery: Delivery, decision: ReadyMessage): boolean {
     const capacity = Math.min(this.#capacity, delivery.suspicion?.atOnce ?? Infinity);
-    if (decision.todo !== 'End' && this.busy >= capacity) return false;
+    const waitsForBatch = decision.todo === 'Run' && this.batches.add(delivery, decision.message);
+    if (!waitsForBatch && decision.todo !== 'End' && this.busy >= capacity) return false;
     if (decision.todo === 'Run') this.rateLimits.began(decision.message);
     this.events.received(delivery, decision);
-    this.#processor.handle(delivery, decision);
+    if (!waitsForBatch) this.#processor.handle(delivery, decision);
     return true;
   }
 

@@ -1,6 +1,7 @@
 // Validates the options that a user passes to `task()`, and explains each mistake with advice on what to write instead.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
+import { maxBatchSize } from '#core/scaling/batch-size.ts';
 import * as values from './option-values.ts';
 import type { TaskOptions } from './task-options.ts';
 
@@ -26,6 +27,11 @@ const priority: values.Check = (value) =>
     ? undefined
     : 'give a whole number from 0 to 9, where 9 is the most urgent';
 
+const batchSize: values.Check = (value) =>
+  Number.isInteger(value) && values.isBetween(value, 1, maxBatchSize)
+    ? undefined
+    : `give a whole number from 1 to ${maxBatchSize}`;
+
 const checks: Readonly<Record<keyof TaskOptions, values.Check>> = {
   name: values.text,
   inline: values.boolean,
@@ -45,6 +51,9 @@ const checks: Readonly<Record<keyof TaskOptions, values.Check>> = {
   rateLimit,
   ignoreResult: values.boolean,
   priority,
+  batchSize,
+  batchWait: values.delay,
+  batchAcross: values.textList,
 };
 
 /**
@@ -70,7 +79,7 @@ export function validateTaskOptions(options: TaskOptions, task: string, warn: (t
     const text = describeProblem(name, value);
     return text === undefined ? [] : [{ text, isTolerated: !Object.hasOwn(checks, name) || tolerated.has(name) }];
   });
-  const conflict = problems.length === 0 ? conflictIn(options) : undefined;
+  const conflict = problems.length === 0 ? (conflictIn(options) ?? batchConflictIn(options)) : undefined;
   if (conflict !== undefined) problems.push({ text: conflict, isTolerated: false });
   if (problems.length === 0) return;
   const all = `options of the task${task === '' ? '' : ` ${task}`}: ${problems.map(({ text }) => text).join('. ')}`;
@@ -83,6 +92,11 @@ function conflictIn({ timeLimit, softTimeLimit, inline, ownProcess }: TaskOption
   return timeLimit !== undefined && softTimeLimit !== undefined && softTimeLimit > timeLimit
     ? `softTimeLimit is ${softTimeLimit}, which is greater than timeLimit, ${timeLimit}; give a shorter one`
     : undefined;
+}
+
+function batchConflictIn({ batchSize: size, batchWait, batchAcross }: TaskOptions): string | undefined {
+  const lacksSize = size === undefined && (batchWait ?? batchAcross) !== undefined;
+  return lacksSize ? 'batchWait and batchAcross need batchSize; give the size of the largest batch' : undefined;
 }
 
 function describeProblem(name: string, value: unknown): string | undefined {

@@ -85,9 +85,21 @@ function entryOf({ name, module, holder }: ExportedFunction, call: TaskFunction,
     rateLimit: options.rateLimit?.toString(),
     ignoreResult: options.ignoreResult,
     priority: options.priority,
+    batching: batchingOf(call, options),
     retries: retryOptionsForInspect(options),
   };
   return { info, call, holder, options, module };
+}
+
+function batchingOf(call: TaskFunction, options: TaskOptions): TaskInfo['batching'] {
+  const { batchSize: size, batchWait = 0, batchAcross: across = [], bind } = options;
+  if (size === undefined) return undefined;
+  return {
+    size,
+    waitMs: batchWait * 1_000,
+    across,
+    itemName: parametersOf(call, options)[bind === true ? 1 : 0]?.name,
+  };
 }
 
 /** The info of a task with its `parameters`. A worker reads those only for keyword or surplus arguments. */

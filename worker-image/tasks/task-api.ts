@@ -4,6 +4,6 @@ export { Ignore } from './ignore.ts';
 export { onShutdown } from './on-shutdown.ts';
 export { Reject, type RejectOptions } from './reject.ts';
 export { RetryRequest as Retry, type RetryOptions } from './retry.ts';
-export { task, type TaskFunction } from './task.ts';
+export { task, type Batched, type TaskFunction } from './task.ts';
 export type { TaskOptions } from './task-options.ts';
 export type { TaskRequest } from './calls/call.ts';

@@ -63,6 +63,24 @@ export interface TaskOptions {
    * When to store STARTED: true immediately, false never. Default: the worker's setting. Without one, after a second.
    */
   readonly trackStarted?: boolean | undefined;
+  /**
+   * The largest batch. The function's first parameter is then a list of items, and it returns a list with a result or an
+   * `Error` for each. A caller sends one item, and a free slot takes the calls that wait. The function may see an item twice.
+   */
+  readonly batchSize?: number | undefined;
+  /** How long a call may wait for its batch to fill. Default 0. */
+  readonly batchWait?: number | undefined;
+  /** The names of the application's headers that may differ within a batch, such as a tenant's. Default: none. */
+  readonly batchAcross?: readonly string[] | undefined;
+}
+
+/** The options of a task with `batchSize`. */
+export interface Batching {
+  readonly size: number;
+  readonly waitMs: number;
+  readonly across: readonly string[];
+  /** The name by which a caller may pass its item. */
+  readonly itemName: string | undefined;
 }
 
 /** One parameter of a task's function. */
@@ -102,6 +120,7 @@ export interface TaskInfo {
   readonly rateLimit?: string | undefined;
   readonly ignoreResult?: boolean | undefined;
   readonly priority?: number | undefined;
+  readonly batching?: Batching | undefined;
   /** The retry options that `inspect registered` can show, by Celery's names and in Python's notation. */
   readonly retries?: Readonly<Record<string, string>>;
 }

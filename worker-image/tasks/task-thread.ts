@@ -3,7 +3,7 @@
 import { parentPort } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
 import { capturePrints } from '../logs/capture-prints.ts';
-import type { CallOutcome, TaskCall } from './calls/call.ts';
+import { isBatchOutcome, type CallOutcome, type TaskCall } from './calls/call.ts';
 import type { BackgroundError } from './errors/background-error.ts';
 import { toRaisedError } from './errors/to-celery-exception.ts';
 import { guardExit } from './guard-exit.ts';
@@ -68,6 +68,7 @@ function shareResult(
   { n, outcome, tookMs }: { n: number; outcome: CallOutcome; tookMs: number },
 ): boolean {
   if (link.hasSentMessage() || outcome.kind !== 'Succeeded' || outcome.binary !== undefined) return false;
+  if (isBatchOutcome(outcome)) return false;
   return results?.write(n, outcome.resultText, tookMs) === true;
 }
 

@@ -7,6 +7,11 @@ import type { TaskOptions } from './task-options.ts';
 // oxlint-disable-next-line typescript/no-explicit-any -- a task takes whatever its callers send
 export type TaskFunction = (...args: any[]) => unknown;
 
+/** Marks the type of a task with `batchSize`, to which a client sends one item. No value has this property. */
+export interface Batched {
+  readonly '~batched': true;
+}
+
 /** A registered symbol, which is the same in every copy of this module: tests may load a second copy. */
 const marker = Symbol.for('arpeggio.task');
 
@@ -23,6 +28,11 @@ type Marked = TaskFunction & { [marker]?: TaskMetadata };
  * `export const add = task({ name: 'math.add' }, (a, b) => a + b)`. One function may be several tasks. Throws a
  * `TypeError` for options that cannot be used, or warns if the task can do without them.
  */
+export function task<F extends TaskFunction>(
+  options: TaskOptions & { readonly batchSize: number },
+  call: F,
+): F & Batched;
+export function task<F extends TaskFunction>(options: TaskOptions, call: F): F;
 export function task<F extends TaskFunction>(options: TaskOptions, call: F): F {
   if (typeof call !== 'function') throw new TypeError('task takes the options first, then the function: task({}, add)');
   const { call: original } = taskMetadataOf(call);

@@ -17,17 +17,31 @@ class WorkDone:
     def __init__(self) -> None:
         self._ended = 0
         self._seconds = 0.0
+        # The rest of their batch's time, for the calls of a `BatchTask`: `sharedMs` in `core/scaling/task-time.ts`.
+        self._shared_seconds = 0.0
 
     def count_end(self, request: Request) -> None:
         if request in state.active_requests and not is_merged(request):
             self._ended += 1
-            self._seconds += _seconds_of(request)
+            seconds = _seconds_of(request)
+            self._seconds += seconds
+            if _may_share_slot(request):
+                self._shared_seconds += seconds * (getattr(request, 'arpeggio_batch_size', 1) - 1)
 
     def totals(self) -> dict[str, int]:
         active = [each for each in list(state.active_requests) if not is_merged(each)]
         seconds = self._seconds + sum(map(_seconds_of, active))
-        running = sum(not is_merged(each) for each in running_requests())
-        return {'ended': self._ended, 'workedMs': round(seconds * 1000), 'running': running}
+        running = sum(not (is_merged(each) or _follows_in_batch(each)) for each in running_requests())
+        shared = {'sharedMs': round(self._shared_seconds * 1000)} if self._shared_seconds else {}
+        return {'ended': self._ended, 'workedMs': round(seconds * 1000), 'running': running, **shared}
+
+
+def _may_share_slot(request: Request) -> bool:
+    return vars(request).get('arpeggio_batch_key') is not None
+
+
+def _follows_in_batch(request: Request) -> bool:
+    return _may_share_slot(request) and getattr(request, 'arpeggio_batch_index', 0) > 0
 
 
 def _seconds_of(request: Request) -> float:

@@ -22,6 +22,9 @@ const tasks = {
   mixed: () => ({ at: new Date(0), tags: new Set(['a']), sizes: new Map([['a', 1]]), bytes: Buffer.from('a') }),
   bound: task({ bind: true, name: 'own.name' }, ({ request }: TaskContext, x: number) => `${request.task} ${x}`),
   told: (_request: FailedRequest, exc: TaskException, _traceback: string | null, to: string) => to + exc.exc_type,
+  batched: task({ batchSize: 8 }, (texts: readonly string[], unit = 1) =>
+    texts.map((text) => (text === '' ? new RangeError('empty') : text.length * unit)),
+  ),
   notATask: 5,
 };
 const app = new Client();
@@ -33,6 +36,17 @@ async function gives<Output>(canvas: Canvas<[], Output>, expected: NoInfer<Outpu
 }
 
 const outputOf = <Output>(_canvas: Canvas<[], Output>): Output => undefined as Output;
+
+test('in the TypeScript SDK, a task with `batchSize` takes one item and gives one result, also in a `map` with `batch`', async () => {
+  const { batched } = app.tasks(tasks);
+  expectTypeOf(outputOf(batched.s('a', 2))).toEqualTypeOf<number>();
+  await gives(chain(batched.s('abc', 2), add.s(1)), 7);
+  await gives(map(batched.s(), ['a', 'bc']), [1, 2]);
+  expectTypeOf(outputOf(map(batched.s(), ['a'], { batch: 2 }))).toEqualTypeOf<number[]>();
+  await gives(batched.map(['a', 'bc']), [1, 2]);
+  // @ts-expect-error -- a caller sends one item
+  batched.si(['a']);
+});
 
 test('in the TypeScript SDK, a `map` with `batch` has the result type of single items, and `maxFailures` makes each result nullable', async () => {
   await gives(chain(split.s('a bc d'), map(sizes.s(), { batch: 2, maxParallel: 1 }), sum.s()), 4);

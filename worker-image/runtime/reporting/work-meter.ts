@@ -12,12 +12,12 @@ const TIME_FACTOR = 4096n;
  * and how many tasks run, so that nobody reads half an update.
  */
 export class WorkMeter {
-  static readonly bytes = 2 * BigInt64Array.BYTES_PER_ELEMENT;
-  /** `[(times of all ends - times of all beginnings) * UNIT + running tasks, ended tasks]` */
+  static readonly bytes = 3 * BigInt64Array.BYTES_PER_ELEMENT;
+  /** `[(times of all ends - times of all beginnings) * UNIT + running tasks, ended tasks, shared time]` */
   readonly #sums: BigInt64Array;
 
   constructor(memory: SharedArrayBuffer, offset: number) {
-    this.#sums = new BigInt64Array(memory, offset, 2);
+    this.#sums = new BigInt64Array(memory, offset, 3);
   }
 
   began(nowMs: number): void {
@@ -29,12 +29,20 @@ export class WorkMeter {
     Atomics.add(this.#sums, 1, 1n);
   }
 
+  /** A batch has begun like one task. */
+  endedBatch(calls: number, beganMs: number, nowMs: number): void {
+    this.ended(nowMs);
+    Atomics.add(this.#sums, 1, BigInt(calls - 1));
+    Atomics.add(this.#sums, 2, BigInt(calls - 1) * (timeOf(nowMs) - timeOf(beganMs)));
+  }
+
   read(nowMs: number): WorkReport {
     const sum = Atomics.load(this.#sums, 0);
     const running = BigInt.asUintN(12, sum);
     const workedMs = Number((sum - running) / TIME_FACTOR + running * timeOf(nowMs));
     const ended = Number(Atomics.load(this.#sums, 1));
-    return { ended, workedMs: Math.max(0, workedMs), running: Number(running) };
+    const sharedMs = Number(Atomics.load(this.#sums, 2));
+    return { ended, workedMs: Math.max(0, workedMs), running: Number(running), ...(sharedMs > 0 ? { sharedMs } : {}) };
   }
 }
 

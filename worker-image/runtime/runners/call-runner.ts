@@ -7,8 +7,16 @@ import type { StopReason } from '../../tasks/errors/stop-error.ts';
 import type { TaskInfo } from '../../tasks/task-options.ts';
 import type { RequestValues } from '../../tasks/values/value-request.ts';
 
+/** Joins single calls into one run of their function. */
+export interface RunsBatch {
+  /** All calls must join in the same tick. `run` of the first one runs the batch, and any parts of it. */
+  join(call: TaskCall, support: CallSupport, run: CallRunner['run']): Promise<Outcome>;
+}
+
 /** What the worker offers to a call while it runs. */
 export interface CallSupport {
+  /** Set for a call of a batch, which its runner has to join instead of running the call. */
+  readonly batch?: RunsBatch | undefined;
   /** Reports that the call's code starts now, which starts its time limits. */
   begin(): void;
   readonly requestValues?: RequestValues;

@@ -37,6 +37,7 @@ export class InlineRunner implements CallRunner {
   }
 
   run(call: TaskCall, support: CallSupport): Promise<Outcome> {
+    if (support.batch !== undefined) return support.batch.join(call, support, (...all) => this.run(...all));
     const { promise, resolve } = Promise.withResolvers<Outcome>();
     // Nothing can stop code in this thread. The call ends here, and whatever its code still does is ignored.
     support.onKill(() => resolve({ kind: 'Lost', message: 'the task was terminated' }));

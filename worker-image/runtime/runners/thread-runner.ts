@@ -117,6 +117,8 @@ export class ThreadRunner implements CallRunner {
   }
 
   run(call: TaskCall, originalSupport: CallSupport): Promise<Outcome> {
+    const { batch } = originalSupport;
+    if (batch !== undefined) return batch.join(call, originalSupport, (...all) => this.run(...all));
     // A child process cannot write to the journal, so its output is journaled here. What it writes after the end of its
     // call does not get here.
     const support =

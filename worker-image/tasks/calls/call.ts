@@ -45,6 +45,8 @@ export interface TaskCall {
   readonly kwargsText: JsonText;
   /** Set if the log of the attempt is stored. */
   readonly logging?: CallLogging | undefined;
+  /** Set for the first call of a batch: the further calls, whose items the function gets too. */
+  readonly others?: readonly TaskCall[] | undefined;
 }
 
 /** The decoded arguments of a call. */
@@ -58,6 +60,17 @@ export type CallOutcome = Extract<
   Outcome,
   { kind: 'Succeeded' | 'Failed' | 'Retried' | 'Ignored' | 'Requeued' | 'NotRegistered' }
 >;
+
+/** What a call with `others` ends with, once its function has run. It has no result of its own. */
+export interface BatchOutcome extends Extract<Outcome, { kind: 'Succeeded' }> {
+  readonly calls: readonly CallOutcome[];
+  /** Whether the function has thrown an error that may be due to only one of the calls. */
+  readonly maySplit: boolean;
+}
+
+export function isBatchOutcome(outcome: Outcome): outcome is BatchOutcome {
+  return 'calls' in outcome;
+}
 
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error';
 

@@ -15,6 +15,7 @@ export interface PreparedCall extends TaskCall {
   readonly given?: CallArguments | undefined;
   /** Collects the bytes and typed arrays of the result, for a step with `binary`. */
   readonly tensors?: TensorWriter | undefined;
+  readonly others?: readonly PreparedCall[] | undefined;
 }
 
 const noValueStore: RequestValues = () =>
@@ -41,5 +42,6 @@ export async function prepareCall(call: TaskCall, host: CallHost): Promise<Prepa
   for (const [name, each] of Object.entries(decodeValue(call.kwargsText) as object))
     named.push([name, await (streamed.has(name) ? reader.streamed(each) : reader.resolve(each))]);
   const decodedArguments = { args: args.flat(), named: Object.fromEntries(named) };
-  return { ...call, given: decodedArguments, tensors: binary === undefined ? undefined : new TensorWriter() };
+  const others = call.others && (await Promise.all(call.others.map((each) => prepareCall(each, host))));
+  return { ...call, others, given: decodedArguments, tensors: binary === undefined ? undefined : new TensorWriter() };
 }

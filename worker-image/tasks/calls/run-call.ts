@@ -1,6 +1,6 @@
 // Executes one call in the thread or process that has the user's code: fetches any large values in its arguments, looks
 // the task up in the registry, and runs it.
-import type { CallHost, CallOutcome, TaskCall } from './call.ts';
+import { isBatchOutcome, type BatchOutcome, type CallHost, type CallOutcome, type TaskCall } from './call.ts';
 import { needsPreparing, prepareCall, type PreparedCall } from './prepare-call.ts';
 import { toRaisedError } from '../errors/to-celery-exception.ts';
 import { isMap, runMap } from './run-map.ts';
@@ -30,7 +30,14 @@ async function runWithValues(registry: Registry, call: TaskCall, host: CallHost)
   if (signal.aborted) return { kind: 'Failed', ...toRaisedError(signal.reason, 'arpeggio') };
   host.hasValues?.(prepared.given);
   const outcome = await runPrepared(registry, prepared, host);
+  if (!isBatchOutcome(outcome)) return withBinary(outcome, prepared);
+  const calls = [prepared, ...(prepared.others ?? [])];
+  const batch: BatchOutcome = { ...outcome, calls: outcome.calls.map((each, at) => withBinary(each, calls[at])) };
+  return batch;
+}
+
+function withBinary(outcome: CallOutcome, prepared: PreparedCall | undefined): CallOutcome {
   if (outcome.kind !== 'Succeeded') return outcome;
-  const binary = prepared.tensors?.resultOf(outcome.resultText);
+  const binary = prepared?.tensors?.resultOf(outcome.resultText);
   return binary === undefined ? outcome : { ...outcome, binary };
 }

@@ -2,7 +2,7 @@
 import { gpuOutOfMemory } from '#core/gpus/out-of-memory.ts';
 import { isError } from '../errors/is-error.ts';
 
-class BatchMismatch extends Error {
+export class BatchMismatch extends Error {
   override readonly name = 'BatchMismatch';
 }
 

@@ -1,11 +1,13 @@
 // Calls a user's task function with its decoded arguments and context, and turns what it returns or throws into an
 // outcome: success, failure, retry, ignore or reject.
-import { stringifyJson } from '#core/base/json-text.ts';
+import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
 import { maySplitHeader } from '#core/gpus/out-of-memory.ts';
 import { withJournal } from '../../logs/call-output.ts';
 import { backoffSeconds, defaultMaxRetries, defaultRetryDelaySeconds, shouldAutoRetry } from '../auto-retry.ts';
-import type { CallHost, CallOutcome, PrintStream, TaskRequest } from './call.ts';
+import { batchHeader, itemIn, resultsOfBatch, withoutErrors } from './batch-results.ts';
+import { isError } from '../errors/is-error.ts';
+import type { BatchOutcome, CallHost, CallOutcome, PrintStream, TaskRequest } from './call.ts';
 import { buildContext, runWithOrigin, type TaskContext } from '../context.ts';
 import { encodeValue } from '../values/encode-value.ts';
 import { Ignore } from '../ignore.ts';
@@ -45,7 +47,8 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
       call.logging === undefined
         ? undefined
         : (text: string, stream?: PrintStream) => loggingHost().print?.(text, stream);
-    const args = argumentsOf(task, call, context);
+    const calls = singleCallsOf(task, call);
+    const args = calls === undefined ? argumentsOf(task, call, context) : argumentsOfBatch(task, call, context);
     // The name of this function marks where the worker's own frames begin in a stack (`user-frames.ts`).
     const calledByWorker = (given: readonly unknown[]): unknown => Reflect.apply(task.call, task.holder, given);
     const at = task.options.bind === true ? 1 : 0;
@@ -57,12 +60,50 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
         : calledByWorker(args),
     );
     Promise.resolve(returned).then(ended.resolve, ended.reject);
-    return successOutcomeOf(await ended.promise, call);
+    const value = await ended.promise;
+    if (calls !== undefined) return outcomeOfResults(value, task, calls);
+    return successOutcomeOf(task.options.batchSize === undefined ? value : withoutErrors(value), call);
   } catch (error) {
-    return outcomeOfThrown(error, task, call.request);
+    return call.others === undefined
+      ? outcomeOfThrown(error, task, call.request)
+      : outcomeOfThrownBatch(error, task, call);
   } finally {
     hasEnded = true;
   }
+}
+
+/** The calls whose items the function gets as a list. Undefined for a task without `batchSize`, and for a map's batch. */
+function singleCallsOf({ options }: RegisteredTask, call: PreparedCall): readonly PreparedCall[] | undefined {
+  const { headers, task } = call.request;
+  return options.batchSize === undefined || headers[batchHeader] === task ? undefined : [call, ...(call.others ?? [])];
+}
+
+/** The calls of a batch differ only in their first argument. */
+function argumentsOfBatch(task: RegisteredTask, call: PreparedCall, context: () => TaskContext): readonly unknown[] {
+  const args = argumentsOf(task, call, context);
+  const at = task.options.bind === true ? 1 : 0;
+  const others = (call.others ?? []).map((each) => argumentsOf(task, each, context)[at]);
+  return args.with(at, [itemIn(args, at, task.info.name), ...others]);
+}
+
+function outcomeOfResults(returned: unknown, task: RegisteredTask, calls: readonly PreparedCall[]): CallOutcome {
+  const results = resultsOfBatch(returned, calls.length, task.info.name);
+  const outcomes = calls.map((call, at) => {
+    const result = results[at];
+    return isError(result) ? outcomeOfThrown(result, task, call.request) : successOutcomeOf(result, call);
+  });
+  const [lone] = outcomes;
+  return lone !== undefined && calls[0]?.others === undefined ? lone : batchOutcomeOf(outcomes, false);
+}
+
+/** A request to run again holds for the whole batch. Each call counts its own retries. */
+function outcomeOfThrownBatch(error: unknown, task: RegisteredTask, call: PreparedCall): BatchOutcome {
+  const outcomes = [call, ...(call.others ?? [])].map(({ request }) => outcomeOfThrown(error, task, request));
+  return batchOutcomeOf(outcomes, !(error instanceof RetryRequest || (error instanceof Reject && error.requeue)));
+}
+
+function batchOutcomeOf(calls: readonly CallOutcome[], maySplit: boolean): BatchOutcome {
+  return { kind: 'Succeeded', resultText: nullText, calls, maySplit };
 }
 
 function splitsBatch(error: unknown, items: number, host: CallHost): boolean {
