@@ -23,9 +23,17 @@ const hiding = new WeakMap<TaskFunction, boolean>();
 
 /** A bound function has no source text, and one that reads `arguments` needs no parameters. */
 function hidesParameters(call: TaskFunction): boolean {
-  const hides = hiding.get(call) ?? /\[native code\]|\barguments\b/.test(Function.prototype.toString.call(call));
+  const hides = hiding.get(call) ?? /\[native code\]|\barguments\b/.test(codeOf(call));
   hiding.set(call, hides);
   return hides;
+}
+
+/** A function's text without the comments, strings and property names in which `arguments` is only a word. */
+function codeOf(call: TaskFunction): string {
+  const code = Array.from(tokensOf(Function.prototype.toString.call(call)), ({ text }) =>
+    /^["'`]./s.test(text) ? (text.match(/\$\{[^}]*/g) ?? []).join(' ') : text,
+  );
+  return code.join('').replaceAll(/(?<!\.)\.arguments|[{,]\s*arguments\s*:/g, '');
 }
 
 const unnamed: Parameter = { name: undefined, isOptional: true, isRest: false, takesOptions: 'Never' };
