@@ -65,10 +65,14 @@ const hierarchies = new Map<string, ClassHierarchy>(
   }),
 );
 
-/** Other names of the same class. */
+/** Other names of the same class. A worker in a pool adds those that the class's own package exports. */
 const aliases = new Map([
   ['IOError', 'OSError'],
   ['EnvironmentError', 'OSError'],
+  ['asyncio.TimeoutError', 'builtins.TimeoutError'],
+  ['concurrent.futures.TimeoutError', 'builtins.TimeoutError'],
+  ['socket.timeout', 'builtins.TimeoutError'],
+  ['pydantic.ValidationError', 'pydantic_core._pydantic_core.ValidationError'],
 ]);
 
 /**
@@ -76,7 +80,8 @@ const aliases = new Map([
  * `Timeout`, or full, `requests.exceptions.Timeout`.
  */
 export function isDerivedFrom(exception: ExceptionClass, name: string): boolean {
-  return classNamesOf(exception).has(aliases.get(name) ?? name);
+  const names = classNamesOf(exception);
+  return names.has(name) || names.has(aliases.get(name) ?? name);
 }
 
 function classNamesOf({ type, module, bases = [] }: ExceptionClass): ReadonlySet<string> {

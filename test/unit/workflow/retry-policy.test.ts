@@ -17,6 +17,9 @@ const first = { attempt: 0, retries: 0 };
 describe("a Workflow task's `retry.for` matches an exception class and all its subclasses", () => {
   test.each<{ names: readonly string[]; failure: Failure; expected: boolean }>([
     { names: ['Timeout'], failure: raised('Timeout', requests), expected: true },
+    { names: ['asyncio.TimeoutError'], failure: raised('TimeoutError'), expected: true },
+    { names: ['asyncio.TimeoutError'], failure: raised('TimeoutError', 'redis.exceptions'), expected: false },
+    { names: ['socket.timeout'], failure: raised('timeout', 'socket'), expected: true },
     { names: ['Transient'], failure: raised('Throttled', 'shop.api', ['shop.errors.Transient']), expected: true },
     {
       names: ['shop.errors.Transient'],
