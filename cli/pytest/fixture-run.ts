@@ -79,7 +79,7 @@ export class FixtureRun {
     this.answers = {
       ...createStoreHandlers({ ...parts, differsFromSystemClock: () => true }),
       ...worker.answers,
-      place: () => this.#describeCurrentCall(),
+      place: ({ id }: { readonly id: string }) => this.#describeCall(id),
       log: ({ text }: { readonly text: string }) => this.#warnings.push(text),
     };
   }
@@ -140,8 +140,8 @@ export class FixtureRun {
     this.#parts.worker.close();
   }
 
-  #describeCurrentCall(): object | undefined {
-    const { begun } = this.#parts.worker;
+  #describeCall(taskId: string): object | undefined {
+    const begun = this.#parts.worker.begunAs(taskId);
     if (begun === undefined) return undefined;
     const id = begun.stepId ?? begun.id;
     const { queue, atMs, isOverdue } = begun;

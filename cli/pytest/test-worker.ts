@@ -2,7 +2,7 @@
 // and simulates the durations of tasks on the virtual clock.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import type { RequestHandlers, PythonRequest } from '../local/python/link-server.ts';
-import type { BeginDecision, ExitCause, Job, JobBegin, JobProcesses } from '../local/python/python-job.ts';
+import type { BeginDecision, ExitCause, Job, JobBegin, JobJoin, JobProcesses } from '../local/python/python-job.ts';
 import { PythonWorker, type PythonWorkerOptions } from '../local/python/python-worker.ts';
 import { fieldsOf } from '../manifest/manifest.ts';
 
@@ -46,6 +46,8 @@ export class TestWorker {
   readonly #released = new Map<string, StartedTask>();
   readonly #delivered = new Map<string, { readonly job: Job; readonly pid: number }>();
   #begun: StartedTask | undefined;
+  /** The further calls in the batch of that task, by task id. */
+  readonly #joined = new Map<string, JobBegin>();
   #lastPid = 0;
   #hasIdleProcess = false;
   #resolveNext: ((delivery: JobDelivery | null) => void) | undefined;
@@ -58,12 +60,14 @@ export class TestWorker {
       ...this.#worker.answers,
       next: () => this.#next(),
       begin: (begin: JobBegin) => this.#begin(begin),
+      join: (join: JobJoin) => this.#join(join),
     };
     this.#worker.start();
   }
 
-  get begun(): StartedTask | undefined {
-    return this.#begun;
+  /** The task that pytest is running, or the call with this id in its batch. */
+  begunAs(id: string): StartedTask | undefined {
+    return this.#begun && { ...this.#begun, ...this.#joined.get(id) };
   }
 
   /** Whether pytest is waiting for a job and there is none. */
@@ -119,6 +123,7 @@ export class TestWorker {
     const { clock, durationsMs } = this.#options;
     const delivered = this.#delivered.get(begin.tag);
     this.#delivered.delete(begin.tag);
+    this.#joined.clear();
     this.#begun = this.#released.get(begin.tag);
     if (this.#released.delete(begin.tag) || delivered === undefined) return { does: 'Run' };
     const order = this.#callWorker('begin', begin) as BeginDecision;
@@ -133,6 +138,13 @@ export class TestWorker {
     };
     this.#delayed.set(delivered.pid, { release, stop: clock.after(durationMs, () => release(false)) });
     return { does: 'Wait' };
+  }
+
+  /** Each call of a task with a simulated duration takes that time by itself. */
+  #join(join: JobJoin): BeginDecision {
+    if (this.#options.durationsMs.has(join.task)) return { does: 'Wait' };
+    this.#joined.set(join.id, join);
+    return this.#callWorker('join', join) as BeginDecision;
   }
 
   /** Cancels the timer of a delayed job. Returns whether there was one. */

@@ -64,6 +64,12 @@ export const keyHeader = 'arpeggio_key';
  */
 export const nameWorkerHeader = 'arpeggio_name_worker';
 
+/**
+ * Header of a message whose first argument is a batch of a map, and not the item of a single call. It holds the task's
+ * name, because applications copy a task's headers to other tasks.
+ */
+export const batchHeader = 'arpeggio_batch';
+
 /** Header of a message that must not run again after its worker was lost: `"Fail"`. */
 export const onLostHeader = 'arpeggio_on_lost';
 

@@ -6,6 +6,7 @@ RABBITMQ_IN_FLIGHT_PREFIX = "arp:amqp:{vhost}:"
 RESULT_KEY = "celery-task-meta-"
 RULE_CACHE_MS = 5000
 KEY_HEADER = "arpeggio_key"
+BATCH_HEADER = "arpeggio_batch"
 STEP_ID_HEADER = "arpeggio_step_id"
 CANVAS_HEADER = "arpeggio_canvas"
 FOLLOWS_HEADER = "arpeggio_follows"

@@ -65,6 +65,7 @@ class Recorder:
                 undo.callback(keep_attributes(task))
                 # Wrap inside `autoretry_for`, so that it also applies to a stub.
                 inner = '_orig_run' if getattr(task.run, '__wrapped__', 0) == vars(task).get('_orig_run') else 'run'
+                inner = 'arpeggio_function' if 'arpeggio_function' in vars(task) else inner  # That of a BatchTask.
                 setattr(task, inner, self._stubbed(task, getattr(task, inner)))
             enable_coroutines(self._app, 'prefork')  # Inside the recording, which needs the awaited value.
             for task in own:
@@ -94,16 +95,16 @@ class Recorder:
             if not self._inside.acquire(blocking=False):
                 return run(*args, **kwargs)
             try:
-                return self._call(task.name, run, args, kwargs)
+                return self._call(task, run, args, kwargs)
             finally:
                 self._inside.release()
 
         return recording
 
-    def _call(self, name: str, run: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
+    def _call(self, task: Task, run: Callable[..., Any], args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
         from arpeggio_local import link
 
-        location = link.request('place')
+        location = link.request('place', id=task.request.id)
         self._is_overdue = location['isOverdue']
         where = (
             location['path'],
@@ -112,7 +113,7 @@ class Recorder:
             location['queue'],
             time_of(location['atMs']),
         )
-        call = Call(name, tuple(map(_as_it_is, args)), _as_it_is(kwargs), *where)
+        call = Call(task.name, tuple(map(_as_it_is, args)), _as_it_is(kwargs), *where)
         self.calls.append(call)
         try:
             call.result = run(*args, **kwargs)

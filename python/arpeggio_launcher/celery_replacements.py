@@ -12,6 +12,8 @@ make it report `SignaturesDiffer`. So prefer what Celery offers: signals (`run_w
 Some attributes of individual objects are set elsewhere:
 
 - `Strategy` and `flush` of a task of celery-batches, and `store_result` of its backend (`batching/`)
+- `retry`, `replace`, `add_to_chord` and `update_state` of a `BatchTask` (`batching/shared_runs.py`), and what kombu's
+  QoS counts once such a task has arrived (`on_redis/intake.py`)
 - `Context` gets the new property `arpeggio_stop_deadline` (`stop_notice.py`)
 - signals with `async def` receivers, Celery's stacks of requests, and the loop's `create_task` (`coroutines/`)
 - `store_result` of an app's own result store (`results/second_result_store.py`)
@@ -169,6 +171,8 @@ class Replacements:
             )
         # Decides whether a task may start now.
         yield wrap('celery.worker.worker:WorkController._process_task(self, req)', parts.admission.admit)
+        # Lets the call of a batch wait without a slot.
+        yield wrap('celery.worker.worker:WorkController._process_task_sem(self, req)', parts.admission.admit_to_batch)
         # Ends a task whose error escapes the tracer.
         yield wrap(
             'celery.concurrency.base:BasePool.apply_async(self, target, args, kwargs)',
@@ -406,6 +410,7 @@ class Replacements:
         yield wrap(
             'celery.worker.consumer:Consumer.on_close(self)',
             parts.buffers.forget_buffered,
+            parts.batcher.forget_waiting,
             parts.intake.forget_waiting,
             parts.intake.keep_slots,
             rabbit.intake.settle_broken_connection if rabbit else None,

@@ -35,6 +35,7 @@ from celery import Celery, Task
 from celery.app.trace import task_has_custom
 
 from .app_tracer import AROUND_TRACER_OF_APP, has_own_tracer, wrap_once
+from .batching.shared_runs import SharedRuns
 from .coroutines.receivers import has_async_receivers
 from .coroutines.tasks import await_coroutines_of, patch_for_coroutines
 from .errbacks import call_as_errback, quiet_carriers
@@ -44,6 +45,7 @@ from .memory.halves import split_if_out_of_memory
 from .replacing import Wrapper, nest, replace_all, wrapping
 from .request_placeholders.around_tasks import call_as_step, call_hook_after_end, call_with_placeholders
 from .settings.pool_type import type_of
+from .user_app.batched_tasks import is_batch_task
 
 if TYPE_CHECKING:
     from types import TracebackType
@@ -98,11 +100,14 @@ class TaskLayers:
     def around_run(self, task: Task) -> list[Wrapper | None]:
         """These change arguments. The app's `__call__` gets those of the message, and may add its own."""
         outcomes, second_store = getattr(task, 'arpeggio_outcomes', None), self._parts and self._parts.second_store
+        shared = getattr(task, 'arpeggio_shared_runs', None)
         return [
             # Copies results instead of running one built-in task. Outermost, since that call needs no other layer.
             second_store.copy_if_requested if second_store and second_store.is_copier(task) else None,
             # Follows the calls in a batch of celery-batches. Outside the others, so that their errors fail the calls.
             outcomes.follow_calls if outcomes else None,
+            # Ends a call whose batch has run. Outside the large values, which it no longer needs.
+            shared.return_known_value if shared and self._parts else None,
             # Rebuilds the request and the exception that an errback gets. They are never large values.
             call_as_errback,
             # Replaces references with large values. Innermost, so that only the task's function holds them.
@@ -143,6 +148,8 @@ class TaskLayers:
         self._await_coroutines(task, app)  # Innermost, so that every layer sees a value or an exception.
         if self._parts:
             self._parts.buffers.adopt_if_batched(task, self._parts)
+        if is_batch_task(task):
+            task.arpeggio_shared_runs = SharedRuns(task, self._arguments, self._parts)
         inner = self.around_function()
         if '_orig_run' in vars(task):  # Celery has wrapped the function for `autoretry_for`.
             task._orig_run, inner = _surround(task, task._orig_run, inner), []

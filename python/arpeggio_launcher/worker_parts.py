@@ -19,6 +19,8 @@ from .admission.screening import Screening
 from .attempts.observer import AttemptObserver
 from .attempts.record import Record, start_of_results
 from .attempts.stopping import StoredTerminations, Withdrawals
+from .batching.batch_results import BatchResults
+from .batching.batcher import Batcher
 from .batching.buffers import Buffers
 from .connections.refused_writes import refused_writes
 from .connections.servers import Servers
@@ -146,6 +148,8 @@ class WorkerParts:
         self.requests = RequestHook(self.conclusion, guard.on_request)
         self.withdrawals = Withdrawals(in_flight, instructions)
         self.buffers = Buffers(self.intake)
+        self.batcher = Batcher(self)
+        self.batch_results = BatchResults(self)
         self.admission = Admission(
             pod.slots,
             in_flight,
@@ -156,6 +160,7 @@ class WorkerParts:
             self.attempts,
             self.primary_calls,
             self.buffers,
+            self.batcher,
             EndedSteps(servers.connect_to_results(), servers.results_prefix),
         )
         self.catch_up = CatchUp(pod, in_flight, self.schedule)

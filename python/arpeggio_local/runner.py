@@ -1,4 +1,4 @@
-"""Runs one task message at a time in the calling thread, for `arpeggio run` and the pytest fixture.
+"""Runs one task message or batch at a time in the calling thread, for `arpeggio run` and the pytest fixture.
 
 It uses Celery's own request and tracer, with the launcher's patches, so tasks behave as in a pool. The command decides
 when a message is due, and when a task must stop (`cli/local/python/python-worker.ts`).
@@ -22,6 +22,8 @@ from celery.worker.request import Request
 from kombu.utils.json import loads
 
 from arpeggio_launcher.attempts.observer import AttemptObserver
+from arpeggio_launcher.batching.batch_keys import batch_key_of
+from arpeggio_launcher.batching.shared_runs import run_calls
 from arpeggio_launcher.coroutines.receivers import await_receivers
 from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.endings.ending import brief
@@ -31,6 +33,7 @@ from arpeggio_launcher.liveness.work_done import WorkDone
 from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.step_ids import is_carrier_id, is_of_workflow, replaced_step_of
 from arpeggio_launcher.task_layers import TaskLayers
+from arpeggio_launcher.user_app.batched_tasks import is_batch_task
 
 from . import link
 from .engine_time import seconds_of
@@ -66,18 +69,15 @@ class Runner:
 
     def run(self, job: dict[str, Any]) -> None:
         request = self._request_of(job)
-        if request is None:
+        if request is None or not self._may_run(request, link.request('begin', **self._about(job, request))):
             return
-        instruction = link.request('begin', **self._about(job, request))
-        if instruction['does'] == 'Wait':
-            return
-        self._warn_of_own_backend(request.task.name)
-        signals.task_received.send(sender=self, request=request)
-        if instruction['does'] == 'Replay':
-            request.task.backend.mark_as_done(request.id, loads(instruction['result']), request._context)
+        others = self._join_batch(request) if is_batch_task(request.task) and not job.get('runsAlone') else []
+        if others:
+            self._execute_batch([request, *others])
         else:
-            self._execute(request, is_revoked=instruction['does'] == 'Revoke')
-        _report_end(job, request)
+            self._execute(request, is_revoked=False)
+        for each in (request, *others):
+            _report_end(each.arpeggio_job, each)
 
     def announce(self, job: dict[str, Any], outcome: dict[str, Any]) -> None:
         """Does what the main process of a worker does for a task whose process has died."""
@@ -113,6 +113,55 @@ class Runner:
         finally:
             self.is_in_task = False
             _set_task_join_will_block(could_block)
+
+    def _may_run(self, request: Request, instruction: dict[str, Any]) -> bool:
+        """Ends a call that is replayed, revoked or expired."""
+        if instruction['does'] == 'Wait':
+            return False
+        self._warn_of_own_backend(request.task.name)
+        signals.task_received.send(sender=self, request=request)
+        if instruction['does'] == 'Replay':
+            request.task.backend.mark_as_done(request.id, loads(instruction['result']), request._context)
+        elif instruction['does'] == 'Revoke':
+            self._execute(request, is_revoked=True)
+        elif not request.revoked():
+            return True
+        state.revoked.discard(request.id)
+        _report_end(request.arpeggio_job, request)
+        return False
+
+    def _join_batch(self, first: Request) -> list[Request]:
+        """Takes the due calls that may share a batch with this one. Nothing waits for `batch_wait`."""
+        key, task, tag = batch_key_of(first), first.task, first.arpeggio_job['tag']
+        others = []
+        for job in link.request('due', tag=tag, count=task.batch_size - 1) if key else ():
+            try:
+                message = self._reader.message_of(job)
+                request = fields_of(message)['task'] == task.name and self._reader.request_of(job, message, task)
+            except Exception:  # It fails in its own turn.
+                continue
+            if request and batch_key_of(request) == key:
+                self._hook.watch(request)
+                if self._may_run(request, link.request('join', first=tag, **self._about(job, request))):
+                    others.append(request)
+        return others
+
+    def _execute_batch(self, requests: list[Request]) -> None:
+        def on_accepted(*args: Any) -> None:
+            for request in requests:
+                request.on_accepted(*args)
+
+        def on_failure(info: ExceptionInfo) -> None:
+            for request in requests:
+                request.on_failure(info)
+
+        def on_return(ends: list[Any]) -> None:
+            for request, end in zip(requests, ends):
+                request.on_success(end)
+
+        messages = [(each.request_dict, each._payload[2]) for each in requests]
+        job = (requests[0].task.name, requests[0].id, messages, True, False)
+        self.apply_async(run_calls, job, accept_callback=on_accepted, error_callback=on_failure, callback=on_return)
 
     def _prepare_celery(self) -> None:
         app, values = self._app, LocalValues()

@@ -6,12 +6,14 @@ from typing import Callable
 
 from celery import Task
 
+from arpeggio_launcher.batching.shared_runs import METHODS_OF_ONE_CALL
 from arpeggio_launcher.coroutines.tasks import HOOKS
 
 from .result_backend import LocalBackend
 
 MARKS = ('arpeggio_is_coroutine', 'arpeggio_has_run_layers', 'arpeggio_has_layers')
-OF_TASK = ('acks_late', 'run', '_orig_run', *HOOKS, '__trace__', *MARKS)
+OF_BATCH_TASK = (*METHODS_OF_ONE_CALL, 'arpeggio_function', 'arpeggio_outcome_of', 'arpeggio_shared_runs')
+OF_TASK = ('acks_late', 'run', '_orig_run', *HOOKS, '__trace__', *MARKS, *OF_BATCH_TASK)
 OF_CLASS = ('__call__', 'backend')
 
 

@@ -14,7 +14,8 @@ class OnlyTheLast(Admission):
 def test_a_worker_with_a_free_slot_skips_thousands_of_tasks_that_may_not_run_and_starts_the_one_that_may():
     slots, begun = LaxBoundedSemaphore(1), []
     worker = SimpleNamespace(pool='pool', _quick_release=slots.release)
-    admission = OnlyTheLast(1, None, None, None, None, SimpleNamespace(watch=lambda _: None), None, None, None, None)
+    requests, batcher = SimpleNamespace(watch=lambda _: None), SimpleNamespace(takes=lambda _: False)
+    admission = OnlyTheLast(1, None, None, None, None, requests, None, None, None, batcher, None)
     slots.acquire(lambda: None)
     for at in range(2001):
         request = SimpleNamespace(is_last=at == 2000, execute_using_pool=begun.append)

@@ -49,6 +49,7 @@ import { gkeDriverFolder, gpuRefusalReason, gpuTimes } from '#core/gpus/gpu-repo
 import { gpuSampleLimits } from '#core/gpus/gpu-use.ts';
 import { gpuOutOfMemory, maySplitHeader } from '#core/gpus/out-of-memory.ts';
 import { logLimits } from '#core/logs/stored-log.ts';
+import { contextHeaders, ignoredHeaders, nestingHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
 import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/worker-driven-runs/one-trip-step.ts';
 import { canvasHeader } from '#core/worker-driven-runs/step-claim.ts';
 import { attemptEventListBytesKey, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
@@ -247,6 +248,13 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MAX_TRACEBACKS_OF_KIND: eventLimits.tracebacksOfKind,
     MAX_EVENTS_IN_BATCH: eventLimits.inBatch,
     MAX_WAITING_EVENTS: eventLimits.waiting,
+  },
+  'batches of single calls (core/traffic/ignored-headers.ts)': {
+    BATCH_HEADER: message.batchHeader,
+    PROTOCOL_HEADERS: protocolHeaders,
+    NESTING_HEADERS: nestingHeaders,
+    CONTEXT_HEADERS: contextHeaders,
+    IGNORED_HEADERS: ignoredHeaders,
   },
   'GPUs (core/gpus/)': {
     GKE_DRIVER_FOLDER: gkeDriverFolder,

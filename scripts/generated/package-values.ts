@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import { reservedHeaders } from '#core/celery/headers/client-headers.ts';
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
-import { keyHeader } from '#core/celery/task-message.ts';
+import { batchHeader, keyHeader } from '#core/celery/task-message.ts';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
 import { maxUncollapsedGroupSize } from '#core/from-celery/collapse-groups.ts';
 import { RULE_CACHE_MS } from '#core/worker-driven-runs/direct-rule.ts';
@@ -27,6 +27,7 @@ const values: Readonly<Record<string, unknown>> = {
   RESULT_KEY: resultKeyPrefix,
   RULE_CACHE_MS,
   KEY_HEADER: keyHeader,
+  BATCH_HEADER: batchHeader,
   STEP_ID_HEADER: stepIdHeader,
   CANVAS_HEADER: canvasHeader,
   FOLLOWS_HEADER: followsHeader,

@@ -11,6 +11,8 @@ import redis
 import torch
 from celery import Celery
 
+from arpeggio_celery import BatchTask
+
 app = Celery('faults')
 notes = redis.Redis.from_url(os.environ['CELERY_RESULT_BACKEND'])
 STARTED_AS = uuid.uuid4().hex
@@ -30,6 +32,12 @@ def look_up(token):
     index, weights = torch.tensor([token], device='cuda'), torch.ones(1000, 4, device='cuda')
     torch.nn.functional.embedding(index, weights).sum().item()
     return process()
+
+
+@app.task(name='look_up_all', base=BatchTask, batch_size=4, batch_wait=1)
+def look_up_all(tokens, key):
+    note(key, str(tokens))
+    return [look_up(token) for token in tokens]
 
 
 @app.task(name='look_up_or_default')

@@ -8,6 +8,8 @@ export interface Job {
   readonly text: string;
   /** How many times its task has requeued the message. */
   readonly requeues: number;
+  /** The process of its batch has died, so it joins no further batch. */
+  readonly runsAlone?: true;
 }
 
 /** The fields that Python has decoded from a message. It sends them to ask whether the task may start. */
@@ -22,6 +24,11 @@ export interface JobBegin {
   readonly perSecond: number;
   readonly softSeconds: number | null;
   readonly hardSeconds: number | null;
+}
+
+/** A due job that is to run in the batch of the job with the tag `first`. */
+export interface JobJoin extends JobBegin {
+  readonly first: string;
 }
 
 export type BeginDecision =

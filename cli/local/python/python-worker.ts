@@ -7,7 +7,7 @@ import type { WorkerClock } from '#worker/runtime/worker-clock.ts';
 import type { LocalEngine } from '../local-engine.ts';
 import type { LocalQueues } from '../local-queues.ts';
 import type { RequestHandlers, PythonRequest } from './link-server.ts';
-import type { BeginDecision, ExitCause, Job, JobBegin, JobEnd, JobProcesses } from './python-job.ts';
+import type { BeginDecision, ExitCause, Job, JobBegin, JobEnd, JobJoin, JobProcesses } from './python-job.ts';
 import { DelayedPythonJobs } from './delayed-jobs.ts';
 
 /** The time that a revoked task gets before it is killed, the same as for a TypeScript task. */
@@ -33,6 +33,8 @@ interface InFlightJob {
   readonly pid: number;
   begin?: JobBegin;
   beganAtMs?: number;
+  /** The first job of its batch, which has the slot and the time limits. */
+  first?: InFlightJob;
   fate?: ExitCause;
   isGone?: true;
   readonly timers: (() => void)[];
@@ -43,12 +45,19 @@ interface InFlightJob {
   readonly deferred: Job[];
 }
 
+/** The time limit of a batch ends all its jobs. */
+function fateOf({ fate, first }: InFlightJob): ExitCause | undefined {
+  return fate ?? (first?.fate?.how === 'TimedOut' ? first.fate : undefined);
+}
+
 /** Dispatches due messages to Python processes. */
 export class PythonWorker {
   readonly waiting: DelayedPythonJobs;
   readonly answers: RequestHandlers = {
     next: ({ pid }: PythonRequest) => this.#next(pid),
     begin: (begin: JobBegin) => this.#begin(begin),
+    due: (request: { readonly tag: string; readonly count: number }) => this.#dueBeside(request),
+    join: (join: JobJoin) => this.#join(join),
     end: (end: JobEnd) => this.#end(end),
   };
   readonly #options: PythonWorkerOptions;
@@ -114,11 +123,16 @@ export class PythonWorker {
   /** Handles the exit of a process, and reports its jobs as ended. `status` says how it exited. */
   onProcessExit(pid: number, status: string): void {
     this.#idle = this.#idle.filter((each) => each.pid !== pid);
-    for (const inFlight of this.#inFlight.values()) {
-      if (inFlight.pid !== pid || inFlight.isGone) continue;
+    const lost = [...this.#inFlight.values()].filter((each) => each.pid === pid && !each.isGone);
+    for (const inFlight of lost) {
       inFlight.isGone = true;
       for (const stop of inFlight.timers) stop();
-      this.#options.processes?.reportDeadJob(inFlight.job, { ...(inFlight.fate ?? { how: 'Lost' }), pid, status });
+      const fate = fateOf(inFlight);
+      if (fate === undefined && lost.length > 1) {
+        // As in a pool, the calls of a batch run again one by one, so that only the guilty one fails.
+        this.#inFlight.delete(inFlight.job.tag);
+        this.#due.push({ ...inFlight.job, runsAlone: true }, ...inFlight.deferred);
+      } else this.#options.processes?.reportDeadJob(inFlight.job, { ...(fate ?? { how: 'Lost' }), pid, status });
     }
     this.#dispatch();
   }
@@ -133,7 +147,12 @@ export class PythonWorker {
 
   #dispatch(): void {
     if (this.#stop === undefined || this.#isClosed) return;
-    const freeSlots = (): number => this.#options.concurrency - this.#inFlight.size;
+    const freeSlots = (): number =>
+      this.#options.concurrency -
+      this.#inFlight
+        .values()
+        .filter(({ first }) => !first)
+        .toArray().length;
     this.#claim(freeSlots() - this.#due.length);
     while (freeSlots() > 0 && this.#due.length > 0 && this.#idle.length > 0) {
       const [job] = this.#due.splice(0, 1);
@@ -145,12 +164,29 @@ export class PythonWorker {
     this.#options.processes?.setDemand(Math.min(freeSlots(), this.#due.length));
   }
 
-  #claim(maxMessages: number): void {
+  /** Up to `count` due jobs from the queue of a job. Python decides which of them join its batch. */
+  #dueBeside({ tag, count }: { readonly tag: string; readonly count: number }): readonly Job[] {
+    const { queue } = this.#inFlightJobOf({ tag }).job;
+    const due = (): readonly Job[] => this.#due.filter((job) => job.queue === queue && !job.runsAlone);
+    this.#claim(count - due().length, [queue]);
+    return due().slice(0, count);
+  }
+
+  #join(join: JobJoin): BeginDecision {
+    const first = this.#inFlightJobOf({ tag: join.first });
+    const at = this.#due.findIndex(({ tag }) => tag === join.tag);
+    const [job] = at === -1 ? [] : this.#due.splice(at, 1);
+    if (job === undefined) return { does: 'Wait' }; // Another process has taken it.
+    this.#inFlight.set(job.tag, { job, pid: first.pid, first, timers: [], deferred: [] });
+    return this.#begin({ ...join, softSeconds: null, hardSeconds: null });
+  }
+
+  #claim(maxMessages: number, names = this.#options.queues.names): void {
     if (maxMessages <= 0) return;
     const { local, queues } = this.#options;
     const request = {
       incarnation: 'python.1',
-      queues: queues.names,
+      queues: names,
       maxMessages,
       atWork: 0,
       firstTag: this.#claimed,

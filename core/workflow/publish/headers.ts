@@ -5,7 +5,7 @@ import { headerFields, mergeClientHeaders, type HeaderFields } from '#core/celer
 import { arraysHeader, type Arrays } from '#core/celery/values/inline-value.ts';
 import { joinHeader, type Join } from '#core/celery/values/join-header.ts';
 import { cacheFolderOf, valuesAboveHeader, valuesInHeader } from '#core/celery/values/large-value.ts';
-import { keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
+import { batchHeader, keyHeader, maxDeathsHeader, nameWorkerHeader, onLostHeader } from '#core/celery/task-message.ts';
 import { maySplitHeader } from '#core/gpus/out-of-memory.ts';
 import type { TraceHeaders } from '#core/telemetry/trace.ts';
 import { escalatesAfterDeath } from '../decide/retry-policy.ts';
@@ -35,7 +35,7 @@ export function headersOf(
   const headers = new Map([...more, [keyHeader, stringifyJson(`${uid}/${index}/${member}`)]]);
   if (retry?.onLost === 'Fail') headers.set(onLostHeader, stringifyJson('Fail'));
   if (escalatesAfterDeath(retry, { attempt, retries: attempt - lost })) headers.set(maxDeathsHeader, stringifyJson(1));
-  if (maySplit(step)) headers.set(maySplitHeader, stringifyJson(step.task));
+  setBatchHeaders(headers, step);
   setValueStoreHeaders(headers, { valuesAbove, arrays, join, binary }, cache && cacheFolderOf(uid, index, member));
   if (cache !== undefined) headers.set(nameWorkerHeader, stringifyJson(true));
   if (trace !== undefined) addTrace(headers, trace);
@@ -43,9 +43,11 @@ export function headersOf(
   return headerFields(clientHeadersOf(plan, { step: index, member }), headers);
 }
 
-/** `onLost: Fail` forbids a second run, and `escalateTo` asks for a larger GPU instead of a smaller batch. */
-function maySplit({ batch, immutable, retry }: TaskStep): boolean {
-  return batch !== undefined && !immutable && retry?.onLost !== 'Fail' && retry?.escalateTo === undefined;
+function setBatchHeaders(headers: Map<string, JsonText>, { task, batch, immutable, retry }: TaskStep): void {
+  if (batch === undefined || immutable) return;
+  headers.set(batchHeader, stringifyJson(task));
+  // `onLost: Fail` forbids a second run, and `escalateTo` asks for a larger GPU instead of a smaller batch.
+  if (retry?.onLost !== 'Fail' && retry?.escalateTo === undefined) headers.set(maySplitHeader, stringifyJson(task));
 }
 
 /** Sets the headers that say which results go to the value store, and into which folder if not that of the run. */

@@ -21,6 +21,7 @@ from celery.worker.worker import WorkController
 from .. import shared_with_operator as shared
 from ..attempts.observer import AttemptObserver
 from ..attempts.stopping import Withdrawals
+from ..batching.batcher import Batcher
 from ..batching.buffers import Buffers
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.in_flight_record import InFlightRecord
@@ -57,19 +58,34 @@ class Admission:
     attempts: AttemptObserver
     primary_calls: PrimaryCalls
     buffers: Buffers
+    batcher: Batcher
     ended_steps: EndedSteps
     _unused_slots: int = 0
 
+    def admit_to_batch(self, await_slot: Callable[..., Any], worker: WorkController, request: Request) -> Any:
+        """With prefork, other requests wait for a slot before they are admitted."""
+        if request is self.batcher or not self.batcher.takes(request):
+            return await_slot(worker, request)
+        return self.batcher.add(worker, request) if self._decide(worker, request) else None
+
     def admit(self, process_task: Callable[..., Any], worker: WorkController, request: Request) -> Any:
-        self.requests.watch(request)  # A task's own Strategy need not make its requests through the hook.
-        try:
-            may_run = self._may_run(worker, request)
-        except REDIS_ERRORS as error:
-            may_run = self._may_run_without_redis(worker, request, error)
+        if request is self.batcher:
+            return process_task(worker, request)
+        may_run = self._decide(worker, request)
+        if may_run and self.batcher.takes(request):
+            self.batcher.add(worker, request)
+            return self._free_slot(process_task, worker)
         if may_run and is_batched(request):
             self.buffers.add(request, runs_alone=bool(self.isolation.running))
             return self._free_slot(process_task, worker)
         return process_task(worker, request) if may_run else self._free_slot(process_task, worker)
+
+    def _decide(self, worker: WorkController, request: Request) -> bool:
+        self.requests.watch(request)  # A task's own Strategy need not make its requests through the hook.
+        try:
+            return self._may_run(worker, request)
+        except REDIS_ERRORS as error:
+            return self._may_run_without_redis(worker, request, error)
 
     def _free_slot(self, process_task: Callable[..., Any], worker: WorkController) -> None:
         """Loops instead of recursing: Celery passes the slot on within the call, and hundreds in a row may not run."""

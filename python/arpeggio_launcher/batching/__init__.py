@@ -1,1 +1,1 @@
-"""Makes the calls of celery-batches tasks follow the rules of a pool."""
+"""Runs single calls in batches: those of a `BatchTask`, and of celery-batches (`buffers.py`, `outcomes.py`)."""

@@ -75,7 +75,7 @@ class Outcomes:
                 self._fail(unfinished, error)
             elif isinstance(error, Reject) and error.requeue and self._parts.stop_notice.deadline():
                 for call in unfinished:
-                    call.failure = _info_of(error)
+                    call.failure = info_of(error)
             raise
 
     def _prepare(self, request: Any, call: Call) -> None:
@@ -86,7 +86,7 @@ class Outcomes:
             request.args, request.kwargs = self._parts.arguments.resolve(call.context, request.args, request.kwargs)
 
     def _fail(self, calls: list[Call], error: Exception) -> None:
-        task, info = self._task, _info_of(error)
+        task, info = self._task, info_of(error)
         for call in calls:
             call.failure = info
             self._tell_duplicates(call, Outcome(call.context.id, states.FAILURE, error, info.traceback))
@@ -107,7 +107,7 @@ class Outcomes:
         stored = store(task_id, result, state, traceback=traceback, request=call.context if call else request, **kwargs)
         if call and state in (states.SUCCESS, states.FAILURE):
             call.is_stored = True
-            call.failure = None if state == states.SUCCESS else call.failure or _info_of(result)
+            call.failure = None if state == states.SUCCESS else call.failure or info_of(result)
             self._tell_duplicates(call, Outcome(task_id, state, result, traceback))
         return stored
 
@@ -115,7 +115,7 @@ class Outcomes:
         """With celery-batches, an app retries a call by sending it again under its id."""
         call = self._calls.get((headers or {}).get('id', ''))
         if call:
-            call.failure = _info_of(Retry())
+            call.failure = info_of(Retry())
 
     def _tell_duplicates(self, call: Call, outcome: Outcome | None) -> None:
         """Only the first outcome of a `unique` call counts."""
@@ -128,7 +128,7 @@ def run_batch(trace: Callable[..., Any], task: Task, args: tuple[list[Any]], *mo
     return task.arpeggio_outcomes.observe(args[0], lambda: trace(task, args, *more))
 
 
-def _info_of(error: object) -> ExceptionInfo:
+def info_of(error: object) -> ExceptionInfo:
     """The exception must be sent to the main process, and `ExceptionInfo` needs a traceback."""
     if isinstance(error, Exception) and error.__traceback__:
         portable = get_pickleable_exception(error)
@@ -136,4 +136,4 @@ def _info_of(error: object) -> ExceptionInfo:
     try:
         raise error if isinstance(error, Exception) else Exception(error)
     except Exception as raised:
-        return _info_of(raised)
+        return info_of(raised)

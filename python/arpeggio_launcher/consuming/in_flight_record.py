@@ -30,7 +30,7 @@ from ..suspects.causes import record_start
 from .early_ack_permits import EarlyAckPermits
 
 MAX_REMEMBERED = 10_000
-FORGET = "redis.call('HDEL', KEYS[1], ARGV[1]) redis.call('ZREM', KEYS[2], ARGV[1])"
+FORGET = "for _, tag in ipairs(ARGV) do redis.call('HDEL', KEYS[1], tag) redis.call('ZREM', KEYS[2], tag) end"
 
 
 class InFlightRecord:
@@ -67,19 +67,20 @@ class InFlightRecord:
         self.early.enter_if_running(pipe, tag)
         pipe.hdel(self.messages_key, tag).zrem(self.index_key, tag)
 
-    def forget(self, tag: str) -> None:
-        """Removes an entry now, or with the next lease renewal if Redis fails."""
+    def forget(self, *tags: str) -> None:
+        """Removes entries now, or with the next lease renewal if Redis fails."""
         try:
-            if tag in self.early.running:
+            if not self.early.running.isdisjoint(tags):
                 with self.client.pipeline() as pipe:
-                    self.remove(pipe, tag)
+                    for tag in tags:
+                        self.remove(pipe, tag)
                     pipe.execute()
             else:
-                self._forget(keys=[self.messages_key, self.index_key], args=[tag])
-            self.to_remove.discard(tag)
+                self._forget(keys=[self.messages_key, self.index_key], args=tags)
+            self.to_remove.difference_update(tags)
         except REDIS_ERRORS:
-            self.to_remove.add(tag)
-        self.held.discard(tag)
+            self.to_remove.update(tags)
+        self.held.difference_update(tags)
 
     def entry_of(self, tag: str) -> bytes:
         """The JSON `[message, exchange, routing key]`, or no bytes."""

@@ -86,6 +86,10 @@ class Intake(ABC):
         """Takes over a message that has to stay in RabbitMQ until its eta. False leaves it to Celery's timer."""
         return False
 
+    def is_filling(self) -> bool:
+        """Whether more messages wait, and the worker is about to get them."""
+        return False
+
     def skip_eta_wait(self, consumer: Consumer) -> None:  # noqa: B027
         """Called for a message with an eta that does not wait in this worker: it is due, or is now in Redis."""
 
@@ -95,6 +99,10 @@ class Intake(ABC):
 
     def end(self) -> None:  # noqa: B027
         """Called when the worker has stopped, before its in-flight record is closed."""
+
+    @abstractmethod
+    def expect_batches(self, request: Request) -> None:
+        """Called for each call that waits for a batch. The prefetch count must not keep that batch from filling."""
 
     @abstractmethod
     def abandon(self, request: Request) -> None:

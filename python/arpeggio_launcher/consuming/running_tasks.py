@@ -9,6 +9,7 @@ from celery.worker import state
 from celery.worker.request import Request
 
 from ..shared_with_operator import MERGED_HEADER
+from .batch_load import batch_load
 
 if TYPE_CHECKING:
     from celery.concurrency.asynpool import AsynPool
@@ -95,9 +96,10 @@ def is_batched(request: Request) -> bool:
     return bool(batched_tasks) and request.task.name in batched_tasks and not is_merged(request)
 
 
-def slots_taken_by(requests: Collection[Request]) -> int:
-    """A batched call takes no slot, or no batch could be larger than the pod's concurrency."""
-    return sum(not is_batched(each) for each in snapshot_of(requests)) if batched_tasks else len(requests)
+def slots_taken_by(requests: Collection[Request]) -> float:
+    """A call of celery-batches takes no slot, or no batch could be larger than the pod's concurrency."""
+    count = sum(not is_batched(each) for each in snapshot_of(requests)) if batched_tasks else len(requests)
+    return count - batch_load.excess() if batch_load.calls else count
 
 
 def has_task() -> bool:

@@ -19,6 +19,7 @@ from celery.exceptions import Ignore, ImproperlyConfigured, SoftTimeLimitExceede
 
 from ..app_tracer import has_own_tracer
 from ..replacing import Replacement, replace_all, wrap, wrapping
+from ..user_app.batched_tasks import is_batch_task
 from . import detection
 from .call import AFTER_OUTCOME, CoroutineCall
 from .deferred_wrappers import DROP_IF_LATE, REFUSE_IF_LATE
@@ -134,6 +135,10 @@ def _adapt(task: Task, wait: Wait) -> None:
     if not detection.may_return_coroutine(task):
         return
     task.arpeggio_is_coroutine = detection.returns_coroutine(task)
+    if is_batch_task(task):  # Its `run` needs the function's list.
+        task.arpeggio_is_coroutine = detection.is_async(task.arpeggio_function)
+        task.arpeggio_function = awaiting(task, task.arpeggio_function, wait)
+        return
     if not detection.class_passes_value_on(task):
         # The class probably runs the coroutine. It is awaited here only if the class returns it.
         task.__class__.__call__ = awaiting(task, task.__class__.__call__, wait)

@@ -58,6 +58,11 @@ class FinalHooks:
         self._note(req, req.id, *event_fields_of(info.retval))
         return handle(info, task, req, **options)
 
+    def note_traced(self, fields: Mapping[str, Any], end: Any) -> None:
+        """For a call of a batch, whose process reports it only with the others. A failure is noted already."""
+        if not end[0]:
+            self._write(fields, 'Returned', {})
+
     def ending_of(self, request: Request) -> Ending | None:
         """None if the task may still be running."""
         call = _hash_of(request.request_dict)
@@ -70,9 +75,12 @@ class FinalHooks:
 
     def _note(self, request: object, task_id: str, state: str, details: dict[str, Any]) -> None:
         if isinstance(request, Context) and request.id == task_id and not request.is_eager:
-            call, text = _hash_of(vars(request)), details.get('error') or details.get('replacedBy') or ''
-            fields = (call, time.time(), state.encode(), details.get('untilMs', 0), text.encode(errors='replace'))
-            ENTRY.pack_into(self._entries, call % ENTRIES * ENTRY.size, *fields)
+            self._write(vars(request), state, details)
+
+    def _write(self, fields: Mapping[str, Any], state: str, details: dict[str, Any]) -> None:
+        call, text = _hash_of(fields), details.get('error') or details.get('replacedBy') or ''
+        entry = (call, time.time(), state.encode(), details.get('untilMs', 0), text.encode(errors='replace'))
+        ENTRY.pack_into(self._entries, call % ENTRIES * ENTRY.size, *entry)
 
 
 def _hash_of(fields: Mapping[str, Any]) -> int:

@@ -48,7 +48,7 @@ class WatchedRequest(Request):
     arpeggio_early_tag = ''
     # How many processes the kernel had killed for memory when the task began.
     arpeggio_kills_before = 0
-    # For a call of celery-batches: how many calls share its slot, and whether the app has stored no result for it.
+    # For a call in a batch: how many calls share its slot, and whether celery-batches has stored no result for it.
     arpeggio_batch_size = 1
     arpeggio_is_unstored = False
 
@@ -142,7 +142,13 @@ def _conclude_if_in_hooks(request: WatchedRequest) -> None:
     conclusion = request.arpeggio_conclusion
     # If the app itself acknowledges late, Celery runs a plain task again whose hooks were killed.
     may_repeat = conclusion.requeues.is_late(request.task) and not step_id_of(request.id, request.request_dict)
-    hooks = None if may_repeat or request.arpeggio_has_ended else conclusion.final_hooks
+    if not may_repeat:
+        conclude_if_ended(request)
+
+
+def conclude_if_ended(request: WatchedRequest) -> bool:
+    """Concludes a task whose process has noted its end, and has not reported it. Returns whether there is a note."""
+    hooks = None if request.arpeggio_has_ended else request.arpeggio_conclusion.final_hooks
     ending = hooks.ending_of(request) if hooks else None
     if ending:
         request.arpeggio_is_in_hooks = request._already_cancelled = True
@@ -151,6 +157,7 @@ def _conclude_if_in_hooks(request: WatchedRequest) -> None:
         is_rejected = ending.has_failed() and not _acknowledges_failures(request.task)
         ending.settlement = Settlement.REJECT if is_rejected else Settlement.ACKNOWLEDGE
         _end(request, ending, worker_state.task_ready, request)
+    return bool(ending)
 
 
 def _acknowledges_failures(task: Any) -> bool:

@@ -27,7 +27,7 @@ class DeadContexts:
         try:
             outcome = call(task, task_id, args, kwargs, fields)
         finally:
-            is_dead = self._check(task, task_id)
+            is_dead = self.check(task, task_id)
         if not is_dead and not outcome[1]:
             self._replacement.has_succeeded = True
         return outcome
@@ -39,12 +39,13 @@ class DeadContexts:
         except Exception as error:
             is_attempt = not (request.is_eager or request.called_directly)
             # A task that raises `Retry` has already sent its next attempt.
-            may_be_held = is_attempt and self._check(task, request.id) and not isinstance(error, TaskPredicate)
+            may_be_held = is_attempt and self.check(task, request.id) and not isinstance(error, TaskPredicate)
             if may_be_held and self._replacement.last_task_id != request.id:
                 _wait_for_ever()
             raise
 
-    def _check(self, task: Task, task_id: str) -> bool:
+    def check(self, task: Task, task_id: str) -> bool:
+        """Returns whether the context is dead. Of the tasks in the process, only the one with this id may then fail."""
         error = self._context.error()
         if error:
             self._replacement.replace_after(task.name, task_id, error)

@@ -67,7 +67,7 @@ class Ejection:
             event.connect(self._describe_original, weak=False)
 
     def on_end(self, request: Request, ending: Ending) -> None:
-        # All calls of a batch of celery-batches are one attempt.
+        # All calls of a batch are one attempt.
         if is_merged(request) or getattr(request, 'arpeggio_batch_index', 0) > 0:
             return
         if ending.state in SUCCESSES:

@@ -19,6 +19,7 @@ from .. import shared_with_operator as shared
 from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.refused_writes import refused_writes
+from ..consuming.batch_load import batch_load
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import Intake, routing_key_of
@@ -130,6 +131,8 @@ class Lease:
         room = self.isolation.room()
         if room is not None:
             report.update(room=min(room, self.pod.slots), isolatesSuspect=True)
+        if batch_load.sizes:
+            report['batchSizes'] = dict(batch_load.sizes)
         if self.command:
             report['command'] = self.command
         replaced = self.replacement_report()

@@ -20,6 +20,7 @@ from celery.worker.request import Request
 from kombu.message import Message
 
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.batch_load import batch_load
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import Intake, is_shutting_down
@@ -49,6 +50,7 @@ MAINTENANCE_SECONDS = 0.5
 # How many messages that must not run yet a worker holds, in order to reach those behind them.
 MAX_PASSED = 500
 MAX_PASSED_BYTES = 32 << 20
+MAX_PREFETCH_COUNT = 65535
 
 
 class Waiting(NamedTuple):
@@ -143,6 +145,15 @@ class RabbitIntake(Intake):
 
     def skip_eta_wait(self, consumer: Consumer) -> None:
         consumer.qos.keep_subscriptions()
+
+    def expect_batches(self, request: Request) -> None:
+        """One batch may wait while another runs. The count of a queue changes only with a new subscription."""
+        subscriptions, queue = self._subscriptions, self.queue_of(request)
+        count = min(self._pod.slots * max(2 * request.task.batch_size, self._pod.prefetch), MAX_PREFETCH_COUNT)
+        if subscriptions.batch_counts.get(queue, 0) < count and not self._limits.is_keyed_queue(queue):
+            subscriptions.batch_counts[queue] = count
+            subscriptions.leave(queue)
+            self._consumer.timer.call_after(0, self._pass_by_now, (subscriptions,))
 
     def abandon(self, request: Request) -> None:
         self.held.remove(request.message)
@@ -300,7 +311,8 @@ class RabbitIntake(Intake):
             return bool(self._isolation.waiting) or not self.slots()
         reserved = state.reserved_requests
         # The tasks in work are among the other reserved requests, which are much quicker to count.
-        return len(reserved) - (request in reserved) + self._entering >= self.slots() and self._is_full()
+        others = len(reserved) - (request in reserved) + self._entering - batch_load.excess()
+        return others >= self.slots() and self._is_full()
 
     def _can_begin(self, request: Request) -> bool:
         is_limited = not self._limits.is_unlimited(self.queue_of(request)) or self._instructions.is_cordoned()
@@ -419,6 +431,9 @@ class RabbitIntake(Intake):
         for waiting in list(self._surplus):
             if time.monotonic() - waiting.since >= self._requeue_seconds and waiting in self._surplus:
                 self._surplus.remove(waiting)
+                # The worker is slow for the count of a batch, or the queue has other tasks too.
+                if self._subscriptions.batch_counts.pop(self.queue_of(waiting.request), None):
+                    self._subscriptions.leave(self.queue_of(waiting.request))
                 self._expiring.before_requeue(waiting.request.message)
                 self._requeue(waiting.request)
 

@@ -20,6 +20,7 @@ from kombu.message import Message
 
 from ..admission.screening import Screening
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.batch_load import batch_load
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import HeldEta, is_shutting_down
@@ -183,8 +184,9 @@ class KeyedIntake(RabbitIntake):
         if self._is_rabbitmq_next and not self._is_full():
             self._yield_to_rabbitmq()
         in_work = self._in_work()
-        free = self.slots() - slots_taken_by(in_work) - self._entering - self.rate_limits.beyond_capacity(_is_keyed)
-        free = min(free, pod.slots * pod.prefetch - len(in_work))
+        slots = self.slots() - slots_taken_by(in_work) - self._entering - self.rate_limits.beyond_capacity(_is_keyed)
+        slots = min(slots, pod.slots * pod.prefetch - len(in_work) + batch_load.excess())
+        free = batch_load.messages_for(slots) if batch_load.is_pure else math.ceil(slots)
         if time.monotonic() < self._awaits_rabbitmq_until or not self.slots():
             free = 0
         elif not (pod.acks_late or self._is_rabbitmq_next or any(map(_is_keyed_and_unstarted, in_work))):

@@ -34,6 +34,8 @@ class Subscriptions:
         self._cancelled_tags: deque[str] = deque()
         # The prefetch count of the next subscription.
         self.prefetch_count = 0
+        # Larger counts, for the queues whose calls run in batches.
+        self.batch_counts: dict[str, int] = {}
 
     @property
     def is_stopped(self) -> bool:
@@ -99,7 +101,14 @@ class Subscriptions:
         is_for_tasks = consumer is self.consumer and queue is not self._to_park and not isinstance(queue, Broadcast)
         if is_for_tasks and (self.is_stopped or self._limits.is_keyed_queue(queue.name)):
             return None
-        return None if queue.name in unavailable_queues else consume(consumer, queue, *args, **kwargs)
+        if queue.name in unavailable_queues:
+            return None
+        if not (is_for_tasks and queue.name in self.batch_counts):
+            return consume(consumer, queue, *args, **kwargs)
+        consumer.channel.send_method(spec.Basic.Qos, 'lBb', (0, self.batch_counts[queue.name], False))
+        tag = consume(consumer, queue, *args, **kwargs)
+        consumer.channel.send_method(spec.Basic.Qos, 'lBb', (0, self.prefetch_count, False))
+        return tag
 
     def max_priority_of(self, name: str) -> int | None:
         queue = self.consumer._queues.get(name)

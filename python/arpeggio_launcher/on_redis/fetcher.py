@@ -85,7 +85,7 @@ class Fetcher:
         self._is_order_known = type(self.channel._queue_cycle) in (round_robin_cycle, priority_cycle, sorted_cycle)
         self._has_sent_script = False
         # Doubles while more messages wait. So idle workers share a few messages, as they do with BRPOP.
-        self._batch_size = 1
+        self.claim_size = 1
         self._has_ended_since_request = False
         default = {'properties': {'priority': consumer.app.conf.task_default_priority}}
         default_step = self.channel._q_for_pri('', self.channel._get_message_priority(default, reverse=False))
@@ -108,8 +108,8 @@ class Fetcher:
         self._send(('EXISTS', *self.idle.keys_to_poll(self._open_queues), *self._schedule_keys))
         return True
 
-    def fetch(self, queues: list[str], limit: int, at_work: int) -> None:
-        limit = min(limit, self._batch_size) if self._is_order_known else 1
+    def fetch(self, queues: list[str], limit: int, at_work: int, is_for_batch: bool = False) -> None:
+        limit = min(limit, limit if is_for_batch else self.claim_size) if self._is_order_known else 1
         self._send(self._claim(queues, limit, at_work, self.acks.take_all()))
 
     def fetch_successor(self, slots: int) -> bool:
@@ -249,7 +249,7 @@ class Fetcher:
             self.channel._queue_cycle.rotate(taken.queue)
             self.last_taken_at = time.monotonic()
         self.idle.on_reply(facts, {taken.queue + taken.step: request.first for taken in messages})
-        self._batch_size = min(2 * self._batch_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
+        self.claim_size = min(2 * self.claim_size, MAX_BATCH_SIZE) if 'hasMore' in facts else 1
         shut = [each for each in facts.get('limited', ()) if each['hasMessages'] and not each['count']]
         self.waits_for_capacity = bool(shut) or 'leavesSome' in facts or 'againMs' in facts
         if (

@@ -21,9 +21,11 @@ from kombu.transport.redis import Channel, MultiChannelPoller, QoS
 
 from ..admission.screening import Screening
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.batch_load import batch_load
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import Intake, is_shutting_down, routing_key_of
+from ..consuming.running_tasks import slots_taken_by
 from ..dead_letters.faults import envelope_in
 from ..eta_schedule.schedule import Schedule
 from ..pod import Pod
@@ -91,6 +93,9 @@ class RedisIntake(Intake):
         if fetcher is None:
             return brpop_read(channel, **options)
         fetcher.read(lambda taken: self._deliver(channel, taken))
+        if batch_load.sizes and self._held.is_unsure():  # Requeues what `_deliver` has not passed on.
+            with contextlib.suppress(*REDIS_ERRORS):
+                self.compare_record()
         return True
 
     def read_watcher(self, handle: Callable[..., Any], poller: MultiChannelPoller, fileno: int, event: int) -> Any:
@@ -127,6 +132,21 @@ class RedisIntake(Intake):
     def fetcher_of(self, poller: MultiChannelPoller) -> Fetcher | None:
         fetcher = self.fetcher
         return fetcher if fetcher and fetcher.channel in poller._channels else None
+
+    def is_closed(self) -> bool:
+        return super().is_closed() or (bool(batch_load.sizes) and self._free_slots() <= 0)
+
+    def is_filling(self) -> bool:
+        return bool(self.fetcher and self.fetcher.claim_size > 1 and not self.is_closed())
+
+    def expect_batches(self, request: Request) -> None:
+        """kombu's count leaves out the calls of batches from now on. `_free_slots` limits those."""
+        qos = self._channel.qos
+        if 'can_consume' not in vars(qos):
+            qos.can_consume_max_estimate = lambda: (
+                qos.prefetch_count + len(qos._dirty) - len(qos._delivered) + batch_load.calls
+            )
+            qos.can_consume = lambda: qos.can_consume_max_estimate() > 0
 
     def abandon(self, request: Request) -> None:
         """Nothing to do: kombu moves the message from the in-flight record to its queue."""
@@ -186,6 +206,9 @@ class RedisIntake(Intake):
         if fetcher and not fetcher.channel.closed:
             self.lost_connection.return_left_behind(fetcher.channel)
 
+    def _free_slots(self) -> float:
+        return self.slots() * (self._pod.prefetch if self.prefetches() else 1) - slots_taken_by(state.reserved_requests)
+
     def _may_wait(self, fetcher: Fetcher, tag: str) -> bool:
         """Whether an acknowledgement may wait for the next request. A suspect that runs alone must not pass it."""
         in_flight = self._in_flight
@@ -214,14 +237,17 @@ class RedisIntake(Intake):
         channel, pod, weight_of = fetcher.channel, self._pod, self._instructions.weight_of
         queues = channel._queue_cycle.consume(len(channel.active_queues))
         limit = channel.qos.can_consume_max_estimate() or 1
-        if not self.prefetches():
+        is_for_batch = batch_load.latest_size > 1
+        if is_for_batch:
+            limit = batch_load.messages_for(self._free_slots())
+        elif not self.prefetches():
             limit = min(limit, self.slots() - len(state.reserved_requests))
-        if self._isolation.running or pod.pool_type == 'solo':
+        if self._isolation.running or (pod.pool_type == 'solo' and not is_for_batch):
             limit = 1
         if self._instructions.queue_rules and any(weight_of(queue) != 1 for queue in queues):
             # The queue that comes first is served first. Those with a higher weight come first more often.
             queues, limit = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
-        fetcher.fetch(queues, max(1, limit), len(state.reserved_requests))
+        fetcher.fetch(queues, max(1, limit), len(state.reserved_requests), is_for_batch and batch_load.is_pure)
 
     def _deliver(self, channel: Channel, taken: Taken) -> None:
         # While its claim waited, the worker may have lost its free slot, or have been told to leave the queue.
@@ -229,6 +255,11 @@ class RedisIntake(Intake):
             self._held.abandon([taken.tag])
             with contextlib.suppress(*REDIS_ERRORS):
                 self.compare_record()
+            return
+        # A claim for a batch may bring other tasks, which an idle worker should get.
+        if batch_load.sizes and batch_load.latest_size == 1 and self._free_slots() <= 0:
+            channel.arpeggio_fetcher.claim_size = 1
+            self._held.abandon([taken.tag])
             return
         self._delivering = (None, taken.tag)
         try:

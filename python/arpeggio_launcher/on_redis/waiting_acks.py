@@ -38,8 +38,8 @@ class WaitingAcks:
         return tags
 
     def send_alone(self) -> None:
-        for tag in self.take_all():
-            self._in_flight.forget(tag)
+        if self._tags:
+            self._in_flight.forget(*self.take_all())
 
     def _on_timer(self) -> None:
         """One timer serves many acknowledgements, because each timer costs a pass of the loop."""

@@ -21,6 +21,8 @@ from celery.app.task import Context, Task
 from celery.backends.redis import RedisBackend, SentinelBackend
 from kombu.utils.encoding import ensure_bytes
 
+from arpeggio_celery.effects import is_of_app
+
 from .. import replacing
 from ..connections.redis_errors import REDIS_ERRORS
 from ..shared_with_operator import STORE_IF_FREE_LUA
@@ -113,6 +115,20 @@ class OneTripResults:
         if stored is None:
             self._second_keys.pop(key, None)
         return stored
+
+
+def stores_as_celery_does(backend: RedisBackend) -> bool:
+    """Whether a script may take the place of `mark_as_done`: the app has replaced neither it nor `store_result`."""
+    names = ('mark_as_done', 'store_result')
+    return not any(name in vars(backend) or _is_patched(getattr(type(backend), name)) for name in names)
+
+
+@functools.lru_cache(maxsize=32, typed=True)
+def _is_patched(method: Any) -> bool:
+    """The launcher's wrappers may surround one of the app."""
+    if type(method) is not FunctionType or is_of_app(method):  # A proxy of wrapt looks like its function otherwise.
+        return True
+    return hasattr(method, '__wrapped__') and _is_patched(method.__wrapped__)
 
 
 def _sha1_of(stored: bytes) -> str:

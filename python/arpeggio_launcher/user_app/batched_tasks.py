@@ -1,10 +1,14 @@
-"""Recognizes the tasks of celery-batches, without importing that library."""
+"""Recognizes a `BatchTask`, and the tasks of celery-batches, without importing either library."""
 
 from __future__ import annotations
 
 import sys
 
 from celery import Task
+
+
+def is_batch_task(task: Task) -> bool:
+    return hasattr(task, 'arpeggio_function')
 
 
 def batch_size_of(task: Task) -> int | None:

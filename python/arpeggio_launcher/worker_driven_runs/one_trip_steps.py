@@ -8,9 +8,7 @@ declines or fails, `step_endings.py` claims, sends and stores one after the othe
 
 from __future__ import annotations
 
-import functools
 import json
-from types import FunctionType
 from typing import TYPE_CHECKING, Any, Callable, Iterator, NamedTuple
 
 from celery import Task, states
@@ -18,14 +16,13 @@ from celery.app.task import Context
 from kombu.exceptions import EncodeError
 from kombu.utils.encoding import ensure_bytes
 
-from arpeggio_celery.effects import is_of_app
 from arpeggio_celery.prepared import ORIGINAL_OPTION
 from arpeggio_celery.shared_with_operator import PREPARED_OPTION
 
 from ..connections.redis_errors import REDIS_ERRORS
 from ..large_values.results import may_be_stored
 from ..request_placeholders.successors import has_edited_successors
-from ..results.one_trip_results import OneTripResults, encode_result
+from ..results.one_trip_results import OneTripResults, encode_result, stores_as_celery_does
 from ..results.result_store import call_with_retries
 from ..results.step_claims import SUCCEEDED, CanvasStep, request_of_run, seconds_of_copy
 from ..shared_with_operator import END_STEPS_LUA, MAX_ONE_TRIP_RESULT_BYTES
@@ -38,8 +35,6 @@ if TYPE_CHECKING:
 
 # The attribute of a request that has its `PendingEnd`.
 PENDING_END = 'arpeggio_pending_end'
-# The script replaces these methods of the result backend.
-PASSED_BY = ('mark_as_done', 'store_result')
 
 
 class HeldMessage(NamedTuple):
@@ -92,7 +87,7 @@ class OneTripSteps:
             # After a takeover such an edit must fail the task, before it has returned to Celery.
             and not has_edited_successors(request)
             and self._results.can_store(backend, request.id)
-            and not any(name in vars(backend) or _is_patched(getattr(type(backend), name)) for name in PASSED_BY)
+            and stores_as_celery_does(backend)
             # Scripts read the state in a result.
             and backend.serializer == 'json'
             and not getattr(backend, 'compression', None)
@@ -133,14 +128,6 @@ def _is_plain(sig: Any) -> bool:
     """Whether a successor is one message that needs no router or hook. Groups and chords are not prepared."""
     options = sig.get('options') or ()
     return PREPARED_OPTION in options and ORIGINAL_OPTION not in options
-
-
-@functools.lru_cache(maxsize=32, typed=True)
-def _is_patched(method: Any) -> bool:
-    """The launcher's wrappers may surround one of the app."""
-    if type(method) is not FunctionType or is_of_app(method):  # A proxy of wrapt looks like its function otherwise.
-        return True
-    return hasattr(method, '__wrapped__') and _is_patched(method.__wrapped__)
 
 
 def _database_of(client: Redis) -> int:

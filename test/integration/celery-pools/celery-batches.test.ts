@@ -1,4 +1,4 @@
-// An app with celery-batches in a pool, with a real operator and data API, on both brokers.
+// An app with celery-batches and a BatchTask in a pool, with a real operator and data API, on both brokers.
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
@@ -56,7 +56,8 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
     let podUid = '';
 
     const kubectl = (...words: string[]) => kubectlOf(cluster)([...words, '-n', namespace]);
-    const python = (source: string) => runPython({ ...image, connection }, source);
+    const python = (source: string) =>
+      runPython({ ...image, connection, env: { PYTHONPATH: `${ROOT}/python` } }, source);
     const send = (task: string, byId: Record<string, unknown>) =>
       python(`for id, value in ${JSON.stringify(byId)}.items(): app.send_task('${task}', [value], task_id=id)`);
     const batches = async () =>
@@ -136,10 +137,44 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
     test('a batched task works as a step of a Workflow and of a canvas that a client sends', async () => {
       const chain = [{ task: 'soon', args: ['again'] }, { task: 'fit' }, { task: 'soon' }];
       expect(await space.run('chain', { chain })).toMatchObject({ result: 86 });
-      const install = `import sys; sys.path.append('${ROOT}/python'); import arpeggio_celery; arpeggio_celery.install(app)`;
+      const install = 'import arpeggio_celery; arpeggio_celery.install(app)';
       expect(
         await python(`${install}\nsoon = app.tasks['soon']\nprint((soon.s(1) | soon.s())().get(timeout=60))`),
       ).toBe('4');
+    });
+
+    test("a BatchTask records each call, and serves single steps, a map's batch and a worker-driven run", async () => {
+      await send('doubled', { b1: 1, b2: 'fail', b3: 3, b4: 4 });
+      await expect.poll(results('b1', 'b2', 'b3', 'b4'), patiently).toEqual([2, 'KeyError', 6, 8]);
+      const recorded = async () => {
+        const path = `/apis/${dataApiGroupVersion}/namespaces/${namespace}/taskattempts`;
+        const { items } = (await cluster.api.expect('GET', path)) as { items: TaskAttemptFields[] };
+        return items.filter(({ task }) => task === 'doubled').map(({ state }) => state);
+      };
+      await expect
+        .poll(async () => (await recorded()).sort(), patiently)
+        .toEqual(['Failed', 'Succeeded', 'Succeeded', 'Succeeded']);
+      const chain = [{ map: { task: 'doubled', over: [1, 2, 3, 4] } }, { map: { task: 'doubled', batch: 2 } }];
+      expect(await space.run('maps', { chain })).toMatchObject({ result: [4, 8, 12, 16] });
+      const source = `import arpeggio_celery; arpeggio_celery.install(app); doubled = app.tasks['doubled']
+print([each.get(timeout=60) for each in [(doubled.s(at) | doubled.s())() for at in range(4)]])`;
+      expect(await python(source)).toBe('[0, 4, 8, 12]');
+      expect((await batches()).slice(1, 4).map((batch) => (batch as number[]).length)).toEqual([4, 2, 2]);
+      expect((await batches()).length).toBeLessThan(12);
+    });
+
+    test('a crashed container loses no call of a BatchTask, and runs the suspects alone', async () => {
+      await send('doubled', { c1: 'wait', c2: 2, c3: 3, c4: 4, c5: 5, c6: 6 });
+      await expect.poll(inFlight, patiently).toBe(6);
+      process.kill(-pod.pid, 'SIGKILL');
+      await pod.stop(0);
+      await open();
+      await startContainer();
+      await expect.poll(results('c1', 'c2', 'c3', 'c4', 'c5', 'c6'), patiently).toEqual(['waitwait', 4, 6, 8, 10, 12]);
+      expect(await batches()).toEqual(expect.arrayContaining([['wait'], [2], [3], [4]]));
+      await expect.poll(() => brokerKeysOf(connection).hlen('arp:deaths'), patiently).toBe(0);
+      await pod.stop();
+      await replacePod();
     });
 
     test('a stopping pod finishes its batch, and requeues its buffered calls', async () => {
@@ -229,6 +264,19 @@ describe.each(setups.slice(0, isFullRun ? undefined : 1))(
       await startContainer();
       await expect.poll(results('u1', 'u2', 'u3', 'u4', 'u5'), patiently).toEqual([2, 2, 4, 6, 8]);
       expect(await batches()).toHaveLength(1);
+    });
+
+    test('the calls of a BatchTask fill a batch within `maxInFlight`, and duplicates get their results', async () => {
+      await pod.stop();
+      const patch = '{"spec":{"unique":[{"task":"doubled"}],"maxInFlight":3}}';
+      await kubectl('patch', 'taskqueues.arpeggio.dev', 'default', '--type=merge', '-p', patch);
+      await expect
+        .poll(async () => (await brokerKeysOf(connection).hget('arp:traffic', 'celery')) ?? '', patiently)
+        .toContain('doubled');
+      await send('doubled', { v1: 1, v2: 1, v3: 2, v4: 3, v5: 4, v6: 5 });
+      await startContainer();
+      await expect.poll(results('v1', 'v2', 'v3', 'v4', 'v5', 'v6'), patiently).toEqual([2, 2, 4, 6, 8, 10]);
+      expect((await batches()).map((batch) => (batch as number[]).length)).toEqual([3, 2]);
     });
 
     test.runIf(index === 0)(

@@ -1,4 +1,4 @@
-"""An app with celery-batches. It lists each batch in Redis."""
+"""An app with celery-batches and a `BatchTask`. It lists each batch in Redis."""
 
 import json
 import os
@@ -7,6 +7,8 @@ import time
 from celery import Celery
 from celery_batches import Batches
 from redis import Redis
+
+from arpeggio_celery import BatchTask
 
 app = Celery('batched')
 app.conf.task_routes = {'fit': 'gpu'}
@@ -39,6 +41,14 @@ def by_four(self, requests):
 @app.task(name='soon', base=Batches, bind=True, flush_every=4, flush_interval=0.2)
 def soon(self, requests):
     answer(self, requests)
+
+
+@app.task(name='doubled', base=BatchTask, batch_size=4, batch_wait=2)
+def doubled(values):
+    notes.rpush('batches', json.dumps(values))
+    while 'wait' in values and not notes.exists('open'):
+        time.sleep(0.05)
+    return [KeyError('bad call') if value == 'fail' else value * 2 for value in values]
 
 
 @app.task(name='fit')

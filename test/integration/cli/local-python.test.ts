@@ -225,6 +225,20 @@ describe.concurrent('the local runner `arpeggio run`', () => {
     expect(await inFolder(file, '--tasks', 'src/lab', '--quiet')).toEqual({ code: 0, out: '1\n', err: '' });
   });
 
+  test('runs single calls of a BatchTask in batches, and alone after their process has died', async ({ expect }) => {
+    const source = [
+      'import os, celery, arpeggio_celery\napp = celery.Celery()',
+      '@app.task(base=arpeggio_celery.BatchTask, batch_size=3)',
+      "def size(items): return os._exit(1) if 'exit' in items else [len(items)] * len(items)",
+    ];
+    const over = [1, 2, 3, 4, 'exit', 6];
+    const file = workflowFile({
+      chain: [{ map: { task: 'sizes.size', over, maxFailures: 1, retry: { maxRetries: 0 } } }],
+    });
+    const { code, out, err } = await inFolder(file, '-t', fileOf(source.join('\n'), 'sizes.py'), '-c', '1');
+    expect([code, JSON.parse(out || 'null')], err).toEqual([0, [3, 3, 3, 1, null, 1]]);
+  });
+
   const pickling = (name: string, backend: string): string => {
     const source = [
       `import os, pathlib, sys, celery\nos.environ['CELERY_RESULT_BACKEND'] = '${backend}'`,

@@ -2,12 +2,13 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { makeCliWheel } from '../../../scripts/release/cli-wheel.ts';
 import { root, type Ended } from '../../scenarios/cli/process.ts';
 import { celeryPython, exampleRequirements, withPytest } from '../../support/celery/celery.ts';
+import { packagesOf } from '../../support/python/venv.ts';
 import { documentedInstalls, ways } from './documented-installs.ts';
 import { emptyVenv } from './empty-venv.ts';
 import { copySources, typed, version } from './users-shell.ts';
@@ -20,11 +21,6 @@ const temporary = join(folder, 'tmp');
 const bin = join(venv, 'bin');
 /** Nothing but the virtualenv: no Node, and no Redis. */
 const env = { PATH: bin, TMPDIR: temporary, NO_COLOR: '1' };
-
-function packagesOf(python: string): string {
-  const lib = join(dirname(python), '../lib');
-  return join(lib, readdirSync(lib)[0] ?? '', 'site-packages');
-}
 
 async function shell(line: string, cwd = '.', more: object = {}): Promise<Ended> {
   const [program = '', ...words] = line.split(' ');
@@ -99,7 +95,8 @@ describe.concurrent("Arpeggio's Python wheel, installed in a new virtualenv,", {
     'has a pytest fixture that works with Celery %s',
     async (release, { expect }) => {
       const PYTHONPATH = packagesOf(await celeryPython({ release }));
-      const line = 'python -m pytest -q -p no:django -p no:cacheprovider -W error::ResourceWarning test_fixture.py';
+      const files = 'test_fixture.py test_batches.py';
+      const line = `python -m pytest -q -p no:django -p no:cacheprovider -W error::ResourceWarning ${files}`;
       const { code, out } = await shell(line, 'tests', { PYTHONPATH });
       expect([code, out]).toEqual([0, expect.stringMatching(/^\.+ +\[100%\]\n/)]);
     },

@@ -1,7 +1,7 @@
 // Creates and caches the Python virtual environments of tests and tools, one for each interpreter and list of packages.
 import { createHash } from 'node:crypto';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { errorText } from '#core/base/error-text.ts';
 import { runInstaller } from '../../../tools/cluster/command.ts';
 import { withRetries } from '../../../tools/cluster/retry.ts';
@@ -51,4 +51,10 @@ async function runPython(program: string, args: readonly string[]): Promise<void
   } catch (error) {
     throw new Error(`${errorText(error)}. ${PYTHON_ADVICE}, and a package index to install from`, { cause: error });
   }
+}
+
+/** The folder of the packages in the virtual environment of this interpreter. */
+export function packagesOf(python: string): string {
+  const lib = join(dirname(python), '../lib');
+  return join(lib, readdirSync(lib)[0] ?? '', 'site-packages');
 }

@@ -1,0 +1,95 @@
+"""Stores the successes of a batch in one round trip, if storing them is all that Celery's tracer would do.
+
+Any other call is left to the tracer, as is one whose id has a stored state already, and all of them if Redis fails.
+"""
+
+from __future__ import annotations
+
+import contextlib
+from typing import TYPE_CHECKING, Any
+
+from celery import Task, signals, states
+from celery.app import trace
+from celery.utils.saferepr import saferepr
+from kombu.exceptions import EncodeError
+
+from ..connections.redis_errors import REDIS_ERRORS
+from ..coroutines.detection import own_calls_of
+from ..results.one_trip_results import MAX_BYTES, encode_result, stores_as_celery_does
+from ..step_ids import is_step_id
+from .batch_keys import CELERY_FIELDS
+
+if TYPE_CHECKING:
+    from ..worker_parts import WorkerParts
+    from .shared_runs import Call
+
+HOOKS = ('before_start', 'on_success', 'after_return')
+# Redis serves nobody else while a script runs.
+MAX_TRIP_BYTES = 1 << 20
+STORE_ALL_IF_FREE = """
+local stored, expiry = {}, ARGV[1] == '0' and {} or {'EX', ARGV[1]}
+for at, key in ipairs(KEYS) do
+  stored[at] = redis.call('SET', key, ARGV[at + 1], 'NX', unpack(expiry)) and 1 or 0
+  if stored[at] == 1 then redis.call('PUBLISH', key, ARGV[at + 1]) end
+end
+return stored
+"""
+
+
+class BatchResults:
+    def __init__(self, parts: WorkerParts) -> None:
+        self._parts = parts
+
+    def store(self, task: Task, calls: list[Call], seconds: float, wants_reprs: bool) -> None:
+        plain = [call for call in calls if _is_plain(task, call)]
+        if not (plain and self._may_skip_tracer(task, plain[0].fields['id'])):
+            return
+        for call in plain if task.ignore_result else self._write(task.backend, plain):
+            call.end = 0, saferepr(call.value, task.resultrepr_maxsize) if wants_reprs else None, seconds
+            self._parts.final_hooks.note_traced(call.fields, call.end)
+        ids = ', '.join(call.fields['id'] for call in plain if call.end)
+        if ids:
+            trace.logger.info('Task %s[%s] succeeded in %ss, in one batch', task.name, ids, seconds)
+
+    def _may_skip_tracer(self, task: Task, task_id: str) -> bool:
+        parts = self._parts
+        is_watched = own_calls_of(task) or any(trace.task_has_custom(task, name) for name in HOOKS)
+        if is_watched or signals.task_success.receivers or parts.pod.options.get('resultsWithoutBackend') == 'Discard':
+            return False
+        return parts.one_trip.can_store(task.backend, task_id) and stores_as_celery_does(task.backend)
+
+    def _write(self, backend: Any, calls: list[Call]) -> list[Call]:
+        trips: list[list[tuple[Call, bytes, str | bytes]]] = [[]]
+        size, stored = 0, []
+        for call in calls:
+            try:
+                _, key, text = encode_result(backend, call.fields['id'], call.value, states.SUCCESS, None, call.context)
+            except EncodeError:
+                continue
+            if len(text) <= MAX_BYTES:
+                if size > MAX_TRIP_BYTES:
+                    trips.append([])
+                    size = 0
+                trips[-1].append((call, key, text))
+                size += len(text)
+        with contextlib.suppress(*REDIS_ERRORS):
+            for trip in filter(None, trips):
+                sent, keys, texts = zip(*trip)
+                reply = backend.client.eval(STORE_ALL_IF_FREE, len(keys), *keys, backend.expires or 0, *texts)
+                stored += [call for call, is_stored in zip(sent, reply) if is_stored]
+        return stored
+
+
+def _is_plain(task: Task, call: Call) -> bool:
+    fields, embed = call.fields, call.embed
+    # Releases of Celery differ in whether the message or the task decides.
+    is_ignoring_clear = fields.get('ignore_result') in (None, bool(task.ignore_result))
+    return (
+        is_ignoring_clear
+        and not (
+            isinstance(call.value, Exception) or embed.get('callbacks') or embed.get('chain') or embed.get('chord')
+        )
+        and isinstance(fields['id'], str)
+        and not is_step_id(fields['id'])
+        and not any('arpeggio' in name for name in fields.keys() - CELERY_FIELDS)
+    )

@@ -1,0 +1,118 @@
+from types import SimpleNamespace
+
+import pytest
+from celery import Celery
+from celery.app import trace
+from celery.exceptions import ImproperlyConfigured
+
+from arpeggio_celery import BatchTask
+from arpeggio_launcher.batching.batch_keys import batch_key_of
+from arpeggio_launcher.batching.shared_runs import Call, SharedRuns
+from arpeggio_launcher.shared_with_operator import BATCH_HEADER, ON_LOST_HEADER
+
+
+def task_of(function, **options):
+    app = Celery('batches', backend='cache+memory://', set_as_current=False)
+    function.__name__ = 'model'  # Celery makes no task of a lambda.
+    options = {'base': BatchTask, 'batch_size': 64, **options}
+    return app.task(name='model', shared=False, lazy=False, **options)(function)
+
+
+def run_batch(function, items, **options):
+    """Returns the result or the error's name of each call, and the lists that the function got."""
+    seen = []
+
+    def model(items):
+        seen.append(list(items))
+        return function(items)
+
+    task = task_of(model, **options)
+    tracer = trace.build_tracer('model', task, app=task.app)
+    calls = [Call({'id': f'{id(seen)}-{at}', 'args': [each], 'kwargs': {}}, None) for at, each in enumerate(items)]
+    ends = {}
+
+    def trace_call(_name, task_id, fields, body, *_):
+        ends[task_id] = tracer(task_id, body[0], body[1], fields)
+        return ends[task_id]
+
+    SharedRuns(task, None, None).run(calls, trace_call, wants_reprs=False)
+    outcomes = [ends[call.fields['id']] for call in calls]
+    return [type(end.info.retval).__name__ if end.info else end.retval for end in outcomes], seen
+
+
+def test_in_an_outage_the_splitting_stops_after_three_single_calls():
+    def down(items):
+        raise ConnectionError('refused')
+
+    results, seen = run_batch(down, range(64))
+    assert results == ['ConnectionError'] * 64
+    assert [each for each in seen if len(each) == 1] == [[0], [32], [16]]
+
+
+def test_bad_calls_in_a_row_are_not_taken_for_an_outage():
+    results, _ = run_batch(lambda items: [1 // each for each in items], [0] * 8 + [1] * 24)
+    assert results == ['ZeroDivisionError'] * 8 + [1] * 24
+
+
+def test_a_list_of_another_length_is_never_matched_to_the_calls():
+    results, _ = run_batch(lambda items: [each for each in items if each], [1, 0, 2])
+    assert results == [1, 'BatchMismatch', 2]
+
+
+def test_an_item_that_the_apps_own_call_converts_shares_no_list_with_unconverted_ones():
+    class Converting(BatchTask):
+        def __call__(self, item):
+            return self.run(str(item))
+
+    assert run_batch(lambda items: items, [1, 2], base=Converting) == (['1', '2'], [['1'], ['2']])
+
+
+def test_the_batch_of_a_map_is_passed_whole_and_fails_with_the_error_of_an_item():
+    task = task_of(lambda items: [each or KeyError(each) for each in items])
+    task.push_request({BATCH_HEADER: 'model'})
+    assert task.run([1, 2]) == [1, 2]
+    with pytest.raises(KeyError):
+        task.run([1, 0])
+
+
+@pytest.mark.parametrize(('name', 'value'), [('batch_size', 0), ('batch_wait', '1s'), ('batch_across', 'tenant')])
+def test_a_wrong_option_is_named_with_its_task(name, value):
+    with pytest.raises(ImproperlyConfigured, match=f'{name} of the task model is {value!r}: set it to'):
+        task_of(lambda items: items, **{name: value})
+
+
+def key_of(args=(1,), kwargs=None, **headers):
+    task = task_of(lambda items, **_: items, batch_across=['X-Region'])
+    about = {'delivery_info': {'routing_key': 'celery'}, 'time_limits': (None, None)}
+    return batch_key_of(SimpleNamespace(task=task, args=args, kwargs=kwargs or {}, request_dict=headers, **about))
+
+
+@pytest.mark.parametrize(
+    'call',
+    [
+        {'args': (2,)},
+        {'args': (), 'kwargs': {'items': 2}},
+        {'traceparent': 'a', 'stamps': {}, 'tenant': None, 'x_region': 'eu'},
+        {'baggage': 'sentry-trace_id=1', 'headers': {'sentry-trace': 'a'}},
+    ],
+)
+def test_items_and_tracing_do_not_keep_calls_apart(call):
+    assert key_of(**call) == key_of() is not None
+
+
+@pytest.mark.parametrize(
+    ('one', 'other'),
+    [
+        ({'args': (1, 1)}, {'args': (1, True)}),
+        ({'tenant': 'a'}, {'tenant': 'b'}),
+        ({'stamps': {'group': 'a'}}, {}),
+        ({'baggage': 'sentry-trace_id=1,user.id=7'}, {'baggage': 'sentry-trace_id=1,user.id=8'}),
+    ],
+)
+def test_further_arguments_and_the_apps_headers_keep_calls_apart(one, other):
+    assert key_of(**one) != key_of(**other)
+
+
+@pytest.mark.parametrize('call', [{ON_LOST_HEADER: 'Fail'}, {BATCH_HEADER: 'model'}, {'args': ()}])
+def test_some_calls_run_alone(call):
+    assert key_of(**call) is None
