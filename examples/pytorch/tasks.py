@@ -6,6 +6,7 @@ import csv
 import functools
 import logging
 import os
+import shutil
 import tempfile
 from pathlib import Path
 
@@ -15,8 +16,11 @@ from celery.exceptions import Reject
 from torch.utils.data import DataLoader, TensorDataset
 from transformers import AutoModel, AutoTokenizer
 
+from arpeggio_celery import BatchTask
+
 MODEL = os.environ.get('MODEL', 'sentence-transformers/all-MiniLM-L6-v2')
 CHECKPOINTS = Path(os.environ.get('CHECKPOINTS', tempfile.gettempdir()))
+LATEST = CHECKPOINTS / 'tickets.pt'
 TEAMS = ['account', 'billing', 'delivery']
 
 app = Celery('tasks')
@@ -88,6 +92,7 @@ def train(self: Task, samples: list[dict], epochs: int) -> dict:
             save(path, {'classifier': classifier.state_dict(), 'optimizer': optimizer.state_dict(), 'epochs': epoch})
         if is_stopping:
             raise Reject(requeue=True)  # Another pod continues, and no retry is used.
+    shutil.copyfile(path, path.with_suffix('.draft')).replace(LATEST)
     return {'device': device, 'resumed_at': first_epoch}
 
 
@@ -98,9 +103,10 @@ def evaluate(self: Task, training: dict) -> dict:
     return {**training, 'accuracy': sum(team == ticket['team'] for team, ticket in zip(teams, tickets)) / len(tickets)}
 
 
-@app.task(bind=True)
-def classify(self: Task, text: str) -> str:
-    return predict(checkpoint_of(self), [text])[0]
+@app.task(base=BatchTask, batch_size=32)
+def classify(texts: list[str]) -> list[str]:
+    """Each call sends one text. Calls of any caller share a batch, so all get the model that was trained last."""
+    return predict(LATEST, texts)
 
 
 @torch.no_grad()

@@ -4,6 +4,7 @@ import type { Row } from './row.ts';
 import { aheadRow } from './rows/ahead.ts';
 import { asyncTasksRow } from './rows/async-tasks.ts';
 import { attachedRow } from './rows/attached.ts';
+import { batchedCallsRow } from './rows/batched-calls.ts';
 import { batchingRow } from './rows/batching.ts';
 import { behindRow } from './rows/behind.ts';
 import { brokerRow } from './rows/brokers.ts';
@@ -66,6 +67,7 @@ export const rows: readonly Row[] = [
   brokerRow('RabbitMQ'),
   celeryPoolRow,
   asyncTasksRow,
+  batchedCallsRow,
   batchingRow,
   smallCanvasesRow,
   smallChainsRow,

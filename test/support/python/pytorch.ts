@@ -13,8 +13,7 @@ const STEP_TIMEOUT_MS = 10 * 60_000;
 
 /** PyPI's build of PyTorch for Linux brings gigabytes of CUDA libraries. */
 const FROM_CONDA = ['python=3.12', 'pip', 'pytorch-cpu=2.13.0'];
-/** celery-batches 0.11 requires a Celery below 5.7. */
-const FROM_PYPI = ['celery[redis]==5.6.3', 'celery-batches==0.11', 'transformers==5.23.0'];
+const FROM_PYPI = ['celery[redis]==5.7.0', 'transformers==5.23.0'];
 
 const DOWNLOAD_MODEL = `
 import sys

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import os
+from typing import Any
 
 import torch
 from celery import Celery
-from celery_batches import Batches, SimpleRequest
 from transformers import AutoModel, AutoTokenizer
 
 app = Celery('embedding_app')
@@ -22,10 +22,20 @@ def embed(texts: list[str]) -> list[list[float]]:
     return model(**tokenizer(texts, padding=True, return_tensors='pt')).last_hidden_state.mean(dim=1).tolist()
 
 
-@app.task(name='batched', base=Batches, flush_every=BATCH_SIZE, flush_interval=1)
-def batched(requests: list[SimpleRequest]) -> None:
-    for request, vector in zip(requests, embed([request.kwargs['text'] for request in requests])):
-        app.backend.mark_as_done(request.id, vector, request=request)
+if os.environ['BENCH_SIDE'] == 'Arpeggio':
+    from arpeggio_celery import BatchTask
+
+    @app.task(name='batched', base=BatchTask, batch_size=BATCH_SIZE)
+    def batched(text: list[str]) -> list[list[float]]:
+        return embed(text)
+
+else:
+    from celery_batches import Batches
+
+    @app.task(name='batched', base=Batches, flush_every=BATCH_SIZE, flush_interval=1)
+    def buffered(requests: list[Any]) -> None:
+        for request, vector in zip(requests, embed([request.kwargs['text'] for request in requests])):
+            app.backend.mark_as_done(request.id, vector, request=request)
 
 
 @app.task(name='single')
