@@ -156,7 +156,8 @@ outcomes(*sent)`;
       expect(await python(`outcomes(*map(by_four.delay, (1, 'exit', 3, 4)))`)).toEqual([2, 'WorkerLostError', 6, 8]);
     });
 
-    test.runIf(pool !== 'solo')('after a lost connection, running and waiting calls run once', async () => {
+    // With gevent, the connection for remote control is not that of the tasks.
+    test.runIf(!['solo', 'gevent'].includes(pool))('after a lost connection, every call runs once', async () => {
       await python(`
 for at, each in enumerate(('wait', 1, 2, 3, 4, 5)): by_four.apply_async([each], task_id=f'c{at}')
 until_batches(1)`);
