@@ -31,7 +31,8 @@ class EndlessTasks:
         from arpeggio_local.replacements import BACKEND
 
         undo = replace_all([wrap(f'{BACKEND}.{name}', _without_waiting) for name in ('wait_for', 'get_many')])
-        signals.after_task_publish.connect(self._count)
+        # When a weak receiver dies, Celery 5.2 replaces the list of receivers, and an app's sender keeps the empty one.
+        signals.after_task_publish.connect(self._count, weak=False)
         try:
             yield
         finally:
