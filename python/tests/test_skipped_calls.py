@@ -28,7 +28,7 @@ class Lab:
         return []
 
     def hold(self, task):
-        request = Mock()
+        request = Mock(expires=None)
         request.task.name = task
         assert not self.limits.may_begin(self.worker, request)
         self.limits.keep(self.worker, request)

@@ -3,6 +3,7 @@
 import { attemptEndOf } from '#core/attempts/attempt-end.ts';
 import { healthReportLimits as limits } from '#core/attempts/ejection.ts';
 import { errorText } from '#core/base/error-text.ts';
+import { msOf } from '#core/base/iso-date.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
@@ -27,6 +28,7 @@ export class Ejection {
   readonly #retried: string[] = [];
   /** The tasks whose latest attempt has succeeded. */
   readonly #completing = new Set<string>();
+  #expiresInMs: number | undefined;
   #verdict: HealthVerdict = 'Serve';
   #hasFatalError = false;
   #isStopping = false;
@@ -44,6 +46,12 @@ export class Ejection {
   /** `Wait` and `Restart` skip every task: the worker may have claimed a message before the pod was cordoned. */
   skips(task: string): boolean {
     return task === this.#skippedTask || this.#verdict === 'Wait' || this.#verdict === 'Restart';
+  }
+
+  /** Call it for each due message, so that an ejection does not outlast the `expires` of the pool's calls. */
+  received({ expires }: Pick<TaskMessage, 'expires'>): void {
+    if (expires === null) return;
+    this.#expiresInMs = Math.min(msOf(expires) - this.#options.nowMs(), this.#expiresInMs ?? Infinity);
   }
 
   /** Resolves after the first report, because the pod may have been ejected before this worker started. */
@@ -129,9 +137,11 @@ export class Ejection {
     const { nowMs, busy, skipped } = this.#options;
     this.#reportedMs = nowMs();
     const succeeded = Object.fromEntries([...this.#succeeded].map(([task, beganMs]) => [task, nowMs() - beganMs]));
+    const expiresInMs = this.#expiresInMs;
     this.#succeeded.clear();
+    this.#expiresInMs = undefined;
     const state = { isBusy: busy() > 0, skipsNoMore: skipped.areTooMany(), isStopping: this.#isStopping };
-    return { succeeded, retried: this.#retried.splice(0), failure, ...state };
+    return { succeeded, retried: this.#retried.splice(0), failure, expiresInMs, ...state };
   }
 
   /** Without a verdict, the pod stays in service. */

@@ -323,8 +323,10 @@ export class TaskWorker implements ControlledWorker {
     const isRevoked = (id: string): boolean => this.#revocations.has(id, nowMs);
     const unknown = this.#unknownTasks;
     const availabilityOf = unknown === undefined ? undefined : (task: string) => unknown.availabilityOf(delivery, task);
-    const limitOf: RateLimits['waitOf'] = (message) =>
-      this.#processor.ejection?.skips(message.task) === true ? skippedWait : this.rateLimits.waitOf(message);
+    const limitOf: RateLimits['waitOf'] = (message) => {
+      this.#processor.ejection?.received(message);
+      return this.#processor.ejection?.skips(message.task) === true ? skippedWait : this.rateLimits.waitOf(message);
+    };
     const { tasks, clockOffsetMs } = this.#ports;
     return triageMessage(delivery, { tasks, isRevoked, nowMs, clockOffsetMs, limitOf, placeOf: availabilityOf });
   }

@@ -19,6 +19,7 @@ from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 from celery.worker.worker import WorkController
 
+from ..cluster_clock import cluster_clock
 from ..pod import Pod
 from ..shared_with_operator import HEALTH_REPORT_LIMITS
 from .instructions import Instructions
@@ -53,6 +54,7 @@ class RateLimits:
         self._backlogs: dict[str, deque[Request]] = {}
         self._count = 0
         self._skipped: list[Request] = []
+        self._expires_in_ms: int | None = None
         self._with_token: WeakSet[Request] = WeakSet()
         self._waited: WeakSet[Request] = WeakSet()
 
@@ -66,6 +68,9 @@ class RateLimits:
         """Takes a token if the task needs one. A revoked or merged task will not run, so it needs none."""
         bucket = worker.consumer.task_buckets[request.task.name] if self._is_on else None
         is_skipped = self._instructions.skips(request.task.name)
+        if request.expires:
+            left_ms = int(request.expires.timestamp() * 1000) - cluster_clock.expiry_now_ms()
+            self._expires_in_ms = min(left_ms, self._expires_in_ms or left_ms)
         if not (bucket or is_skipped) or request in self._with_token or request.id in state.revoked:
             return True
         if is_merged(request) or (is_batched(request) and not is_skipped):  # celery-batches ignores rate limits.
@@ -102,6 +107,11 @@ class RateLimits:
 
     def skips_no_more(self) -> bool:
         return len(self._skipped) >= MAX_SKIPPED
+
+    def take_shortest_expiry_ms(self) -> int | None:
+        """The least time that a call had left until its `expires`, among those since the last health report."""
+        shortest, self._expires_in_ms = self._expires_in_ms, None
+        return shortest
 
     def beyond_capacity(self, is_meant: Callable[[Request], bool]) -> int:
         """How many of the selected waiting tasks exceed the capacity, so that the worker takes no extra message."""

@@ -142,6 +142,7 @@ class Ejection:
         report = {
             'retried': [self._retried.popleft() for _ in range(len(self._retried))],
             'succeeded': {task: cluster_clock.now_ms() - self._succeeded.pop(task) for task in list(self._succeeded)},
+            'expiresInMs': self._limits.take_shortest_expiry_ms(),
             'isBusy': bool(requests_in_work()),
             'skipsNoMore': self._limits.skips_no_more(),
             'isStopping': is_shutting_down(),

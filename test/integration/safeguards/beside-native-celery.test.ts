@@ -43,9 +43,10 @@ const untilWorking = (arpeggio: ArpeggioSite) =>
   until(async () => expect(await arpeggio.statusOf('WorkerPool')).toHaveProperty('releaseHealth.workingSince'));
 
 const safeguards: Readonly<Record<string, Safeguard>> = {
-  // One pod is busy, so the other gets all the failures. The calls behind them wait for up to a minute.
+  // One pod is busy, so the other gets all the failures. The calls behind them must not expire while it is ejected.
   ejection: {
     workers: 2,
+    expiresSeconds: 40,
     prepare: (...[arpeggio, native]) => Promise.all([arpeggio, native].map((site) => occupySlots(site, 1, good))),
     check: async ({ connection, uids }) => {
       const records = await brokerKeysOf(connection).mget((await uids()).map((uid) => `arp:health:ejection:${uid}`));

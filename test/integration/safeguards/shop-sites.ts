@@ -30,6 +30,8 @@ export interface SiteOptions {
   readonly concurrency: number;
   /** Whether each call is a chain of `ingest` and `confirm`. */
   readonly sendsChains?: boolean;
+  /** The `expires` of each call that is no chain. */
+  readonly expiresSeconds?: number;
   readonly queueSpec?: object;
 }
 
@@ -49,11 +51,22 @@ const signatureOf = (task: string, args: unknown[]) => ({
   immutable: true,
 });
 
-function taskMessageOf(queue: string, args: [string, ...string[]], isChain = false): string {
+function taskMessageOf(queue: string, args: [string, ...string[]], options: SiteOptions): string {
+  const { sendsChains: isChain = false, expiresSeconds: seconds } = options;
+  const expires = seconds === undefined ? null : new Date(Date.now() + seconds * 1000).toISOString();
   const id = randomUUID();
   const embed = { ...emptyEmbed, chain: isChain ? [stringifyJson(signatureOf('confirm', [args[0]]))] : [] };
   const texts = { argsText: stringifyJson(args), kwargsText: stringifyJson({}) };
-  return encodeTaskMessage({ ...texts, id, task: 'ingest', embed, queue, deliveryTag: id, ignoreResult: true });
+  return encodeTaskMessage({
+    ...texts,
+    id,
+    task: 'ingest',
+    embed,
+    expires,
+    queue,
+    deliveryTag: id,
+    ignoreResult: true,
+  });
 }
 
 /** As the kernel kills a container: with all its processes, and without a warning. */
@@ -96,7 +109,8 @@ async function openShop() {
   };
 }
 
-export async function openNativeSite({ workers: count, concurrency, sendsChains }: SiteOptions) {
+export async function openNativeSite(options: SiteOptions) {
+  const { workers: count, concurrency } = options;
   const shop = await openShop();
   const { connection, env } = shop;
   let workers: CeleryWorker[] = [];
@@ -109,7 +123,7 @@ export async function openNativeSite({ workers: count, concurrency, sendsChains 
     },
     killWorkers,
     send: (id: string, { tenant, document }: Call) =>
-      shop.push('shop', taskMessageOf('shop', [id, tenant, document], sendsChains)),
+      shop.push('shop', taskMessageOf('shop', [id, tenant, document], options)),
   };
 }
 
@@ -169,7 +183,7 @@ export async function openArpeggioSite(api: KubeApi, namespace: string, options:
       await startWorkers();
     },
     send: (id: string, { tenant, document }: Call): Promise<boolean> => {
-      if (!sendsChains) return shop.push(queue, taskMessageOf(queue, [id, tenant, document]));
+      if (!sendsChains) return shop.push(queue, taskMessageOf(queue, [id, tenant, document], options));
       const canvas = chain(signatureOf('ingest', [id, tenant, document]), signatureOf('confirm', [id]));
       return shop.push('canvases', messageOf(canvas, 'canvases', randomUUID()));
     },

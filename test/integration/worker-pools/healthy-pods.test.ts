@@ -47,7 +47,8 @@ async function open(runtime: PoolOptions['runtime'], broker: 'Redis' | 'RabbitMQ
   const sendTimes = (times: number, ...call: Parameters<typeof send>) =>
     Promise.all(Array.from({ length: times }, () => send(...call)));
   const sendToOtherQueue = (task: string) => client.task(task, { queue: `${name}-other` }).delay();
-  return { folder, start, send, sendTimes, sendToOtherQueue };
+  const sendExpiring = (expires: number) => client.task('convert', { queue: name }).applyAsync([''], { expires });
+  return { folder, start, send, sendExpiring, sendTimes, sendToOtherQueue };
 }
 
 /** Both pods have completed `convert`. The sibling runs it until `endLongTask` is called. */
@@ -122,6 +123,20 @@ test.each(
     await expect.poll(free.ejection, patiently).toMatchObject({ state: 'Readmitted', count: 1 });
   },
   150_000,
+);
+
+test.each([
+  ['TypeScript', 'Redis'],
+  ...inFullRun(['prefork', 'RabbitMQ'], ['prefork', 'Redis'], ['TypeScript', 'RabbitMQ']),
+] as const)(
+  'a healthy %s pod on %s beside a busy pod runs a call behind many bad inputs before the call expires',
+  async (runtime, broker) => {
+    const { sendTimes, sendExpiring, free } = await openWithBusySibling([runtime, broker]);
+    await (await sendExpiring(10)).get();
+    await sendTimes(80, 'convert', null);
+    await (await sendExpiring(30)).get({ timeout: 60 });
+    expect(await free.ejection()).toMatchObject({ count: 1 });
+  },
 );
 
 test.each([
