@@ -14,6 +14,7 @@ Some attributes of individual objects are set elsewhere:
 - `Strategy` and `flush` of a task of celery-batches, and `store_result` of its backend (`batching/`)
 - `retry`, `replace`, `add_to_chord` and `update_state` of a `BatchTask` (`batching/shared_runs.py`), and what kombu's
   QoS counts once such a task has arrived (`on_redis/intake.py`)
+- `on_accepted` and `on_success` of the request of a map's batch (`batching/overlap.py`)
 - `Context` gets the new property `arpeggio_stop_deadline` (`stop_notice.py`)
 - signals with `async def` receivers, Celery's stacks of requests, and the loop's `create_task` (`coroutines/`)
 - `store_result` of an app's own result store (`results/second_result_store.py`)
@@ -56,7 +57,7 @@ from .eta_schedule.remote_control import RemoteControl
 from .full_redis import refused_calls
 from .full_redis.time_limits import apply_with_gevent_limit
 from .large_values.arguments import restore_task_names, retry_with_values
-from .large_values.results import LargeResults, mark_reference
+from .large_values.results import mark_reference
 from .large_values.streamed_lists import replace_with_streams
 from .on_redis.replacements import replacements_for_redis
 from .replacing import Replacement, change, rely_on, wrap
@@ -170,9 +171,18 @@ class Replacements:
                 remember_if_kept,
             )
         # Decides whether a task may start now.
-        yield wrap('celery.worker.worker:WorkController._process_task(self, req)', parts.admission.admit)
-        # Lets the call of a batch wait without a slot.
-        yield wrap('celery.worker.worker:WorkController._process_task_sem(self, req)', parts.admission.admit_to_batch)
+        is_prefork = parts.pod.pool_type == 'prefork'
+        yield wrap(
+            'celery.worker.worker:WorkController._process_task(self, req)',
+            is_prefork and parts.overlap.watch_batch,
+            parts.admission.admit,
+        )
+        # Lets the call of a batch wait without a slot, and prepares a request that waits for one.
+        yield wrap(
+            'celery.worker.worker:WorkController._process_task_sem(self, req)',
+            parts.admission.admit_to_batch,
+            is_prefork and parts.overlap.notice_next,
+        )
         # Ends a task whose error escapes the tracer.
         yield wrap(
             'celery.concurrency.base:BasePool.apply_async(self, target, args, kwargs)',
@@ -327,7 +337,7 @@ class Replacements:
 
     def _storing(self) -> Iterator[Replacement]:
         parts, client_ids, if_shared = self._parts, self._parts.client_ids, self._if_shared
-        large = LargeResults(parts.values, parts.servers.results_prefix) if parts.values else None
+        large = parts.large_results
         # Stores a large value by reference, also under a client's id, and in one round trip. Waits while Redis refuses.
         yield wrap(
             'celery.backends.redis:RedisBackend.store_result(self, task_id, result, state, traceback, request)',
@@ -485,7 +495,12 @@ class Replacements:
             processes.start_process,
         )
         yield wrap('celery.concurrency.asynpool:AsynPool.on_process_alive(self, pid)', processes.on_process_alive)
-        yield wrap('celery.concurrency.prefork:TaskPool.on_stop(self)', stop_unless_reading, processes.stop_pool)
+        yield wrap(
+            'celery.concurrency.prefork:TaskPool.on_stop(self)',
+            stop_unless_reading,
+            self._parts.overlap.finish_uploads,
+            processes.stop_pool,
+        )
         # Ends a process whose CUDA context is dead, and lets it say whether its task is cleaning up.
         yield wrap(
             'celery.concurrency.asynpool:Worker.on_loop_start(self, pid)',

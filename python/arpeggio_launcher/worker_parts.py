@@ -22,6 +22,7 @@ from .attempts.stopping import StoredTerminations, Withdrawals
 from .batching.batch_results import BatchResults
 from .batching.batcher import Batcher
 from .batching.buffers import Buffers
+from .batching.overlap import Overlap
 from .connections.refused_writes import refused_writes
 from .connections.servers import Servers
 from .consuming.in_flight_record import InFlightRecord
@@ -38,6 +39,7 @@ from .full_redis.policy import FullRedis
 from .gpus.dead_contexts import DeadContexts
 from .kept_logs.manager import LogManager
 from .large_values.arguments import LargeArguments
+from .large_values.results import LargeResults
 from .large_values.sources import results_reader
 from .large_values.store import ValueStore
 from .large_values.volume import Volume
@@ -89,6 +91,7 @@ class WorkerParts:
         self.stop_notice = StopNotice(in_flight)
         self.work = WorkDone()
         self.values = _value_store_of(pod)
+        self.large_results = LargeResults(self.values, servers.results_prefix) if self.values else None
         self.primary_calls = PrimaryCalls(in_flight)
         self.client_ids = ClientIdResults()
         self.one_trip = OneTripResults(servers.results_url, self.client_ids.second_keys)
@@ -163,6 +166,7 @@ class WorkerParts:
             self.batcher,
             EndedSteps(servers.connect_to_results(), servers.results_prefix),
         )
+        self.overlap = Overlap(self)
         self.catch_up = CatchUp(pod, in_flight, self.schedule)
         self.terminations = StoredTerminations(self.schedule)
         self.startup = StartupHooks(pod)

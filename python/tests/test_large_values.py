@@ -1,9 +1,15 @@
+import contextlib
 import hashlib
+import sys
 import time
 from urllib.parse import urlsplit
 
 import pytest
+from celery.app.task import Context
 
+from arpeggio_launcher import shared_with_operator as shared
+from arpeggio_launcher.large_values import memory_files
+from arpeggio_launcher.large_values.arguments import LargeArguments
 from arpeggio_launcher.large_values.object_store import failure_of
 from arpeggio_launcher.large_values.reader import ValueReader
 from arpeggio_launcher.large_values.results import PAUSES_SECONDS
@@ -91,3 +97,31 @@ def test_timeouts_of_an_object_store_count_towards_the_five_minute_limit_on_retr
     with pytest.raises(TimeoutError):
         with_retries(PAUSES_SECONDS, time_out)
     assert 300 <= sum(pauses) + sum(timeouts) <= 340
+
+
+def fetched_ahead(volume, name):
+    reference = {shared.VALUE_URL_KEY: volume.url_of(name), 'bytes': len(CONTENT), shared.VALUE_MARK_KEY: 'mark'}
+    fields = {shared.GIVEN_VALUES_HEADER: ['mark'], shared.KEY_HEADER: 'run-1/0/0'}
+    request = Context(args=[[reference]], kwargs={}, delivery_info={}, **fields)
+    arguments = LargeArguments(volume, None)
+    with memory_files.create_file(request.delivery_info, memory_files.INPUT) as file:
+        with contextlib.suppress(StoreRefused):
+            memory_files.write_values(file, arguments.fetch_ahead(request))
+        volume.delete_run('run-1')
+        return arguments.resolve(request, request.args, {})[0]
+
+
+@pytest.mark.skipif(sys.platform != 'linux', reason='only Linux has anonymous files')
+class TestFetchingAhead:
+    def test_a_task_reads_a_value_that_was_fetched_ahead_without_the_store(self, volume):
+        assert fetched_ahead(volume, NAME) == [[{'rows': [1, 2]}]]
+
+    def test_a_changed_value_does_not_reach_the_task(self, volume):
+        volume.put(NAME, b'{"rows": [3, 4]}')
+        with pytest.raises(ValueUnavailable):
+            fetched_ahead(volume, NAME)
+
+    def test_a_value_beyond_the_bound_on_memory_is_left_to_the_task(self, volume, monkeypatch):
+        monkeypatch.setattr('arpeggio_launcher.large_values.arguments.MAX_BYTES', len(CONTENT) - 1)
+        with pytest.raises(ValueUnavailable):
+            fetched_ahead(volume, NAME)

@@ -1,4 +1,7 @@
 // Tasks of the benchmark for Arpeggio's worker; tools/bench/celery/bench_app.py has the same for Celery's worker.
+import { appendFileSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { task } from 'arpeggio';
 
@@ -60,3 +63,26 @@ export const fit = task({ inline: true }, ({ rate, depth }) => ({
   epochs: depth,
   accuracy: Math.sin(rate),
 }));
+
+/** The tasks of the row `map-feed`, as in `celery/map_feed_app.py`. Threads share no variables, so a file has the times. */
+const startsFile = join(tmpdir(), `arpeggio-bench-starts-${process.pid}`);
+
+async function model(items, width) {
+  appendFileSync(startsFile, `${now()} `);
+  await sleep(50);
+  return items.map(() => new Float32Array(width).fill(now() % 1));
+}
+
+export const prepare = (items, width) => items.map((item) => new Float32Array(width).fill(item));
+
+export const infer = (items, width) => model(items, width);
+
+export async function script(batches, size, width) {
+  for (let done = 0; done < batches; done++) await model(Array.from({ length: size }), width);
+}
+
+export function batch_rate(_results) {
+  const starts = readFileSync(startsFile, 'utf8').trim().split(' ').map(Number);
+  rmSync(startsFile);
+  return (1000 * (starts.length - 1)) / (starts.at(-1) - starts[0]);
+}

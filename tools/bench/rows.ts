@@ -29,6 +29,7 @@ import { listsRow } from './rows/lists.ts';
 import { liveRow } from './rows/live.ts';
 import { manyPoolsRow } from './rows/many-pools.ts';
 import { manyRow } from './rows/many.ts';
+import { mapFeedRow } from './rows/map-feed.ts';
 import { mapRow } from './rows/map.ts';
 import { memoryRow } from './rows/memory.ts';
 import { networkPoolRow, networkTypeScriptRow } from './rows/network.ts';
@@ -105,6 +106,7 @@ export const rows: readonly Row[] = [
   everyTaskRow,
   growthRow,
   listsRow,
+  mapFeedRow,
   leaderRow,
   memoryRow,
   behindRow,

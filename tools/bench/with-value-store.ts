@@ -1,8 +1,8 @@
 // Sets up a namespace whose connection stores large values in an S3 server, with a TypeScript and a Celery worker, for
-// the benchmark row `lists`.
+// the benchmark rows `lists` and `map-feed`.
 import { Redis } from 'ioredis';
 import { plainConnection } from '../../test/support/connection.ts';
-import { startLaunched } from '../../test/support/launched-celery.ts';
+import { startLaunched, type LaunchOptions } from '../../test/support/launched-celery.ts';
 import { openTestNamespace } from '../../test/support/kubernetes/namespace.ts';
 import { startObjectStore } from '../../test/support/servers/object-store.ts';
 import type { Bench } from './bench.ts';
@@ -19,24 +19,35 @@ export interface ValueStoreSetup {
   readonly workerPids: Readonly<Record<(typeof runtimes)[number], number>>;
 }
 
-const namespace = 'bench-values';
+type Workers = Pick<LaunchOptions, 'app' | 'requirements'> & { readonly concurrency: number };
 
-/** Starts the S3 server and a worker of each runtime with two slots, calls `use`, and stops them. */
-export async function withValueStore<T>(bench: Bench, use: (target: ValueStoreSetup) => Promise<T>): Promise<T> {
+// A deleted namespace keeps its name for a while, and each needs its own Redis database.
+let opened = 0;
+
+/** Starts the S3 server and a worker of each runtime, calls `use`, and stops them. */
+export async function withValueStore<T>(
+  bench: Bench,
+  use: (target: ValueStoreSetup) => Promise<T>,
+  workers: Workers = { app: celeryApp, concurrency: celeryProcesses },
+): Promise<T> {
   const undo: (() => unknown)[] = [];
   try {
-    return await use(await open(bench, undo));
+    return await use(await open(bench, workers, undo));
   } finally {
     for (const step of undo.reverse()) await step();
   }
 }
 
-async function open({ api, client, options, ...bench }: Bench, undo: (() => unknown)[]): Promise<ValueStoreSetup> {
+async function open(
+  { api, client, options, ...bench }: Bench,
+  workers: Workers,
+  undo: (() => unknown)[],
+): Promise<ValueStoreSetup> {
   const objects = await startObjectStore();
   undo.push(() => objects.stop());
-  // Each namespace needs its own Redis database.
-  const redisUrl = bench.redisUrl.replace(/\/\d+$/, '/2');
-  const concurrency = celeryProcesses;
+  const namespace = `bench-values-${opened}`;
+  const redisUrl = bench.redisUrl.replace(/\/\d+$/, opened++ === 0 ? '/2' : '/13');
+  const { concurrency } = workers;
   const { keys } = objects;
   const space = await openTestNamespace(api, namespace, plainConnection(redisUrl), keys);
   undo.push(() => api.expect('DELETE', `/api/v1/namespaces/${namespace}`));
@@ -57,9 +68,7 @@ async function open({ api, client, options, ...bench }: Bench, undo: (() => unkn
   undo.push(() => worker.stop());
   const { metadata } = (await api.expect('GET', `/api/v1/namespaces/${namespace}`)) as { metadata: { uid: string } };
   const pod = await startLaunched({
-    app: celeryApp,
-
-    concurrency,
+    ...workers,
     connection: { ...plainConnection(redisUrl), ...keys },
     cluster: metadata.uid,
     args: ['-l', 'WARNING'],

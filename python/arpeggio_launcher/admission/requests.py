@@ -101,6 +101,8 @@ class Admission:
 
     def _may_run(self, worker: WorkController, request: Request) -> bool:
         headers, isolation = request.message.headers or {}, self.isolation
+        if hasattr(request, 'arpeggio_is_ahead'):  # See `batching/overlap.py`.
+            self.in_flight.mark_begun(self.intake.tag_of(request))
         if self.ended_steps.includes(request):
             self._drop(request)
             return False

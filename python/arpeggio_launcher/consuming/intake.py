@@ -51,6 +51,17 @@ class Intake(ABC):
             instructions.queue_rules and any(map(instructions.has_key_rules, self._pod.queues))
         )
 
+    def may_take_ahead(self) -> bool:
+        """A message that waits here would use up a limit of its queue, or share the worker with a suspect."""
+        instructions, isolation, pod = self._instructions, self._isolation, self._pod
+        has_rules = any(queue in instructions.queue_rules for queue in pod.queues)
+        is_held_back = instructions.is_cordoned() or instructions.is_ejected or isolation.running or isolation.waiting
+        return pod.acks_late and self.slots() == pod.slots and not (has_rules or is_held_back or is_shutting_down())
+
+    @abstractmethod
+    def take_ahead(self, running: Request) -> None:
+        """Takes one message although no slot is free, if one waits now. `running` has just started."""
+
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         """Drops the tasks that wait for a suspect or a rate limit. They are redelivered on the next connection."""
         requests, self._isolation.waiting = self._isolation.waiting, []

@@ -18,6 +18,7 @@ from celery.app.trace import TraceInfo, task_has_custom
 from celery.backends.base import Backend
 from celery.worker.request import Request
 
+from ..large_values.results import HANDED_OVER
 from ..replacing import Deferred, replace_all, wrapping
 from .ending import Ending, event_fields_of
 
@@ -44,7 +45,8 @@ class FinalHooks:
         self, mark: Callable[..., None], backend: Backend, task_id: str, result: Any, *args: Any, **kwargs: Any
     ) -> None:
         mark(backend, task_id, result, *args, **kwargs)
-        self._note(args[0] if args else None, task_id, 'Returned', {})
+        if args and not hasattr(args[0], HANDED_OVER):
+            self._note(args[0], task_id, 'Returned', {})
 
     def note_failure(
         self, mark: Callable[..., None], backend: Backend, task_id: str, exc: BaseException, *args: Any, **kwargs: Any

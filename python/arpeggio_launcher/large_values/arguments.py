@@ -5,7 +5,9 @@ A retry sends the same references again, because Celery's request keeps the argu
 
 from __future__ import annotations
 
-from typing import Any, Callable
+import hashlib
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, Callable, Iterator
 
 from celery import Task
 from celery.app.task import Context
@@ -14,10 +16,11 @@ from kombu.message import Message
 
 from .. import shared_with_operator as shared
 from ..replacing import Wrapper
+from .memory_files import INPUT, MAX_BYTES, map_values, open_file
 from .reader import ValueReader
 from .results import RESULT_HEADERS, ValueNotStored
 from .sources import ReadResults, Sources
-from .store import ValueStore, run_of
+from .store import StoreRefused, ValueStore, run_of
 from .streamed_lists import restore_references, streamed
 
 VALUE_HEADERS = (*RESULT_HEADERS, shared.GIVEN_VALUES_HEADER, shared.STREAM_HEADER, shared.NAME_WORKER_HEADER)
@@ -39,6 +42,10 @@ class LargeArguments:
     def resolve(self, request: Context, args: tuple[Any, ...], kwargs: dict[str, Any]) -> tuple[list[Any], Any]:
         """Returns the arguments with values substituted for the references that carry this message's mark."""
         sources = Sources(self._store, self._read_results, run_of(request))
+        file = open_file(request, INPUT)
+        if file:
+            with file:
+                sources.fetched = map_values(file)
         reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
         positions = request.get(shared.STREAM_HEADER) or ()
         # By identity, because the app's own `__call__` may have put other arguments in front.
@@ -50,6 +57,18 @@ class LargeArguments:
             name: streamed(reader, each) if name in positions else reader.whole(each) for name, each in kwargs.items()
         }
         return values, named
+
+    def fetch_ahead(self, request: Context) -> Iterator[tuple[str, bytes]]:
+        """Fetches the values of a task that has not started. Each is checked while the caller copies it."""
+        sources = Sources(self._store, self._read_results, run_of(request), is_ahead=True)
+        given = [] if request.get(shared.STREAM_HEADER) else [*request.args, *request.kwargs.values()]
+        reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
+        with ThreadPoolExecutor(1, 'arpeggio-values') as thread:
+            for url, content in reader.fetch_stored(given, MAX_BYTES):
+                digest = thread.submit(hashlib.sha256, content)
+                yield url, content
+                if digest.result().hexdigest() != url[-64:]:
+                    raise StoreRefused('it was changed there')
 
     def call_with_values(self, call: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
         if self._store is None and request.get(shared.BINARY_HEADER):

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import mmap
 import struct
 import sys
 import uuid
@@ -62,9 +63,9 @@ def is_list(value: Any) -> bool:
     return isinstance(value, (list, tuple)) or (_has_rows(value) and value.ndim > 0)
 
 
-def item_of(items: Any, at: int) -> Any:
-    """A row is a copy, so that it does not keep the whole array in memory. A single number is a plain one."""
-    if not _has_rows(items):
+def item_of(items: Any, at: int, *, is_view: bool = False) -> Any:
+    """Unless `is_view`, a row is a copy, which keeps no whole array in memory. A single number is a plain one."""
+    if not _has_rows(items) or (is_view and items.ndim > 1):
         return items[at]
     if not is_array(items):
         return items[at].item() if items.ndim == 1 and not items.is_complex() else items[at].clone()
@@ -75,6 +76,21 @@ def items_of(items: Any) -> list[Any]:
     """A tensor leaves its device in one copy, not in one for each row."""
     rows = items.detach().cpu() if is_instance(items, 'torch', 'Tensor') else items
     return [item_of(rows, at) for at in range(len(rows))]
+
+
+def encode_rows(result: Any, content: bytes) -> list[bytes] | None:
+    """Cuts the object of an array or a tensor into those of its rows, whose headers are equal. Otherwise None."""
+    if not (_has_rows(result) and result.ndim > 1 and len(result)):
+        return None
+    if not header_of(content)['__metadata__']['value'].startswith(f'{{"{shared.TENSOR_KEY}"'):  # A registered type.
+        return None
+    first, data = encode_result(result[0], is_refused=True)[0], content[_data_start(content) :]
+    header, width = first[: _data_start(first)], len(data) // len(result)
+    return [header + data[at * width : (at + 1) * width] for at in range(len(result))]
+
+
+def _data_start(content: bytes | mmap.mmap) -> int:
+    return LENGTH_BYTES + int.from_bytes(content[:LENGTH_BYTES], 'little')
 
 
 def _has_rows(value: object) -> bool:
@@ -123,12 +139,11 @@ def encode_binary(result: object, *, is_refused: bool = False) -> tuple[bytes, b
     return content, True
 
 
-def decode_stored(content: bytes) -> Any:
-    """The value in an object of the store, whether that is binary or JSON."""
+def decode_stored(content: bytes | mmap.mmap) -> Any:
+    """The value in an object of the store, whether that is binary or JSON. Arrays share the memory of a mapping."""
     if content[LENGTH_BYTES - 1 : LENGTH_BYTES] != b'\0':
-        return kombu_json.loads(content.decode())
-    start = LENGTH_BYTES + int.from_bytes(content[:LENGTH_BYTES], 'little')
-    header, data = header_of(content), memoryview(content)[start:]
+        return kombu_json.loads(str(content, 'utf-8'))
+    header, data = header_of(content), memoryview(content)[_data_start(content) :]
     key = header['__metadata__']['key']
     typed = getattr(kombu_json, 'object_hook', lambda fields: fields)  # Celery 5.2 has no typed values.
 
@@ -141,9 +156,9 @@ def decode_stored(content: bytes) -> Any:
     return json.loads(header['__metadata__']['value'], object_hook=value_of)
 
 
-def header_of(content: bytes) -> Any:
+def header_of(content: bytes | mmap.mmap) -> Any:
     """The header of a binary object."""
-    return json.loads(content[LENGTH_BYTES : LENGTH_BYTES + int.from_bytes(content[:LENGTH_BYTES], 'little')])
+    return json.loads(content[LENGTH_BYTES : _data_start(content)])
 
 
 def _is_number(value: Any) -> bool:
@@ -219,8 +234,8 @@ def _value_of(tensor: Tensor, fields: dict[str, Any]) -> Any:
     dtype = numpy.lib.format.descr_to_dtype(_descr_of(fields['descr'])) if held_as else TYPES[tensor.dtype][0]
     if numpy.dtype(dtype).hasobject:  # Its bytes would be read as pointers.
         raise ValueError('a stored array contains Python objects, which cannot be loaded safely')
-    # The copy can be changed, and does not keep the whole object in memory.
-    array = numpy.ndarray(shape, dtype, tensor.data).copy()
+    array = numpy.ndarray(shape, dtype, tensor.data)
+    array = array if array.flags.writeable else array.copy()  # A task may change its arguments.
     return array[()] if fields.get('isScalar') else array
 
 

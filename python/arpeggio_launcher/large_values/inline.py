@@ -15,7 +15,7 @@ from kombu.exceptions import EncodeError
 from kombu.utils.json import dumps
 
 from .. import shared_with_operator as shared
-from .binary import encode_result, is_list, items_of
+from .binary import encode_result, encode_rows, is_list, items_of
 
 # The attribute of a request that has its `EncodedResult` while that is being stored.
 ENCODED_RESULT = 'arpeggio_encoded_result'
@@ -26,7 +26,7 @@ class EncodedResult(NamedTuple):
     # The object for the value store.
     content: bytes
     is_binary: bool
-    # The value for Redis, and its size as JSON.
+    # The value for Redis or a function that builds it, and its size as JSON.
     inline: object
     size: int
     # Whether `inline` needs no decoding, as if the task had returned lists.
@@ -34,7 +34,7 @@ class EncodedResult(NamedTuple):
 
     def write_into(self, meta: dict[str, Any]) -> None:
         if meta['result'] is self.result:  # Otherwise it is a reference already.
-            meta['result'] = self.inline
+            meta['result'] = self.inline() if callable(self.inline) else self.inline
             if not self.is_plain:
                 meta['arpeggio_value'] = 'reference'
 
@@ -61,6 +61,10 @@ def _encoded(result: Any, header: dict[str, Any]) -> EncodedResult:
         return EncodedResult(result, content, is_binary, json.loads(content), len(content), is_plain=True)
     if len(content) > header['most']:  # Without a value store, the operator needs only the size to fail the step.
         return EncodedResult(result, content, is_binary, _stub_of(content), len(content))
+    rows = encode_rows(result, content) if header['isList'] else None
+    if rows:
+        size = len(rows) * len(dumps([_inline_of(rows[0])]))
+        return EncodedResult(result, content, is_binary, lambda: list(map(_inline_of, rows)), size)
     value = items_of(result) if header['isList'] and is_list(result) else result
     inlined: list[object] = []
 
@@ -72,12 +76,16 @@ def _encoded(result: Any, header: dict[str, Any]) -> EncodedResult:
         if not has_arrays:
             return json.loads(data)
         inlined.append(part)
-        return {shared.INLINE_KEY: base64.b64encode(data).decode(), **_stub_of(data)}
+        return _inline_of(data)
 
     text = dumps(value, default=inline)
     if text.count(f'{{"{shared.INLINE_KEY}":') != len(inlined):
         raise EncodeError(f'a result with arrays cannot have the key {shared.INLINE_KEY}; rename it')
     return EncodedResult(result, content, is_binary, json.loads(text), len(text), is_plain=not inlined)
+
+
+def _inline_of(content: bytes) -> dict[str, object]:
+    return {shared.INLINE_KEY: base64.b64encode(content).decode(), **_stub_of(content)}
 
 
 def _stub_of(content: bytes) -> dict[str, object]:

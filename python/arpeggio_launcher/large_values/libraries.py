@@ -44,7 +44,8 @@ def tensor_in(data: bytes | bytearray | memoryview, dtype: str, shape: tuple[int
     torch = required('torch', 'a PyTorch tensor in an argument')
     if not data:
         return torch.empty(shape, dtype=getattr(torch, dtype), device='cpu')
-    return torch.frombuffer(bytearray(data), dtype=getattr(torch, dtype)).view(shape)
+    writable = bytearray(data) if memoryview(data).readonly else data
+    return torch.frombuffer(writable, dtype=getattr(torch, dtype)).view(shape)
 
 
 def bytes_of_frame(value: Any) -> bytes:

@@ -10,6 +10,7 @@ import base64
 import copy
 import functools
 import json
+import mmap
 from collections import deque
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Dict, Iterable, Iterator, Sequence, Tuple
@@ -55,6 +56,22 @@ class ValueReader:
             return self._items(given, shared.LIST_AHEAD_BYTES)
         value = self.whole(given)
         return (item_of(value, at) for at in range(len(value))) if is_list(value) else value
+
+    def fetch_stored(self, given: list[Any], max_bytes: int) -> Iterator[tuple[str, bytes]]:
+        """The URLs and contents of the objects that `whole` would fetch, as far as they fit into `max_bytes`."""
+        chosen: dict[str, Reference] = {}
+        for reference in self._references_in(given):
+            if reference[shared.VALUE_URL_KEY] not in chosen and reference['bytes'] <= max_bytes:
+                chosen[reference[shared.VALUE_URL_KEY]] = reference
+                max_bytes -= reference['bytes']
+        return zip(chosen, self._contents(deque(chosen.values())))
+
+    def _references_in(self, given: Iterable[Any]) -> Iterator[Reference]:
+        for entry, _ in (part for each in given for part in self._parts_of(each)):
+            if self._is_reference(entry):
+                yield entry
+            elif isinstance(entry, (dict, list)):
+                yield from self._references_in(entry.values() if isinstance(entry, dict) else entry)
 
     def _items(self, given: list[Any], window_bytes: float) -> Iterator[Any]:
         """Reads the parts in windows. An object that several parts of a window name is fetched and decoded once."""
@@ -167,7 +184,7 @@ def _cut(content: bytes, references: list[Reference]) -> deque[deque[Any]]:
             url = reference[shared.VALUE_URL_KEY]
             raise ValueUnavailable(f'{url} does not contain a list of at least {end} items')
         for at in range(reference['from'], end):
-            item = _field_of(item_of(value, at), reference)
+            item = _field_of(item_of(value, at, is_view=isinstance(content, mmap.mmap)), reference)
             yield copy.deepcopy(item) if at in taken else item
             taken.add(at)
 

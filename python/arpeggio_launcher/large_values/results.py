@@ -8,8 +8,9 @@ from __future__ import annotations
 import contextlib
 import hashlib
 import itertools
+import json
 import time
-from typing import TYPE_CHECKING, Any, Callable, Dict, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Dict, NamedTuple, Sequence
 
 from celery import Task, signals
 from celery.app.task import Context
@@ -19,8 +20,10 @@ from kombu.utils.json import dumps, loads
 from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.refused_writes import refused_writes
+from ..step_ids import is_step_id
 from .binary import encode_result, is_list
 from .inline import ENCODED_RESULT
+from .memory_files import MAX_BYTES, OUTPUT, open_file, write_values
 from .preview import preview_of
 from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, run_of, with_retries
 from .volume import Volume
@@ -31,6 +34,10 @@ if TYPE_CHECKING:
 PAUSES_SECONDS = (0.25, 1, 4, 15, 40, 60, 60, 60, 60)
 # The last try and the storing of the failure need time before a time limit ends the task.
 SPARE_SECONDS = 2
+# The attribute of a request whose result the main process stores.
+HANDED_OVER = 'arpeggio_is_handed_over'
+# What a task's process stores or sends together with its result.
+BESIDE_RESULT = ('chord', 'children', 'arpeggio_claims', 'arpeggio_gathers', shared.CLEARED_FIELD)
 # These headers say whether and where the result of a step is stored.
 RESULT_HEADERS = (
     shared.KEY_HEADER,
@@ -62,6 +69,13 @@ class Reference(Dict[str, object]):
         self.preview: object | None = None
 
 
+class Upload(NamedTuple):
+    folder: str
+    pauses_seconds: Sequence[float]
+    is_binary: bool
+    items: int | None
+
+
 class LargeResults:
     def __init__(self, store: ValueStore, results_prefix: str) -> None:
         self._store = store
@@ -83,8 +97,10 @@ class LargeResults:
         **kwargs: Any,
     ) -> Any:
         is_ours = state == 'SUCCESS' and backend.serializer == 'json' and not hasattr(backend, 'is_of_app')
-        if request and is_ours and may_be_stored(request):
+        if request and is_ours and may_be_stored(request) and not isinstance(result, Reference):
             result = self._refer_to(backend, backend.encode_result(result, state), request)
+            if result is HANDED_OVER:
+                return None
         return store_result(backend, task_id, result, state, traceback=traceback, request=request, **kwargs)
 
     def _refer_to(self, backend: RedisBackend, result: Any, request: Context) -> object:
@@ -106,9 +122,18 @@ class LargeResults:
         may_stay = not (wants_binary and is_binary)
         if may_stay and ((wants_list and items is None) or not self._is_large(backend, size, request)):
             return result
+        folder = str(request.get(shared.VALUES_IN_HEADER) or run_of(request))
+        upload = Upload(folder, pauses_within_limit(request), is_binary, items)
+        return HANDED_OVER if _hand_over(request, upload, content) else self._upload(backend, upload, content, result)
+
+    def upload_handed_over(self, backend: RedisBackend, values: dict[str, Any]) -> Reference:
+        ((upload, content),) = values.items()
+        return self._upload(backend, Upload(*json.loads(upload)), content, None)
+
+    def _upload(self, backend: RedisBackend, upload: Upload, content: bytes, result: object) -> Reference:
+        folder, pauses_seconds, is_binary, items = upload
         try:
-            folder = str(request.get(shared.VALUES_IN_HEADER) or run_of(request))
-            name = self._put(backend, content, folder, pauses_within_limit(request))
+            name = self._put(backend, content, folder, pauses_seconds)
         except STORE_ERRORS as error:
             raise ValueNotStored(f'the result cannot be stored: {error}') from None
         reference = Reference(self._store.url_of(name), len(content), result, is_binary)
@@ -171,6 +196,18 @@ class LargeResults:
                 backend.client.set(self._trouble_key, trouble, px=shared.VOLUME_TROUBLE_MS)
             else:
                 backend.client.delete(self._trouble_key)
+
+
+def _hand_over(request: Context, upload: Upload, content: bytes) -> bool:
+    """Leaves the result to the main process, if that has offered it and needs nothing else of this request."""
+    is_plain = is_step_id(request.id) and not any(map(request.get, BESIDE_RESULT))
+    file = open_file(request, OUTPUT) if is_plain and len(content) <= MAX_BYTES else None
+    if file:
+        with file, contextlib.suppress(OSError):
+            write_values(file, [(json.dumps(upload), content)])
+            setattr(request, HANDED_OVER, True)
+            return True
+    return False
 
 
 def may_be_stored(request: Context) -> bool:

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from typing import TYPE_CHECKING, Any, Callable, List, Optional
+from typing import TYPE_CHECKING, Any, Callable, List, Optional, cast
 
 from .. import shared_with_operator as shared
 from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, with_retries
@@ -30,13 +30,19 @@ class ValueUnavailable(Exception):
 
 
 class Sources:
-    def __init__(self, store: ValueStore | None, read_results: ReadResults, run: str) -> None:
+    def __init__(self, store: ValueStore | None, read_results: ReadResults, run: str, is_ahead: bool = False) -> None:
+        """`is_ahead`: the task has not started. Each object is then tried once, and the caller checks it."""
+        # By URL, the objects that the main process has fetched and checked. Each serves once: a task may change it.
+        self.fetched: dict[str, Any] = {}
+        self._is_ahead = is_ahead
         self._store = store
         self._read_results = read_results
         self._run = run
 
     def stored(self, reference: dict[str, Any]) -> bytes:
         store, run, url = self._store, self._run, reference[shared.VALUE_URL_KEY]
+        if url in self.fetched:
+            return cast(bytes, self.fetched.pop(url))
         digest, what = url[-64:], f'an argument of {reference["bytes"]} bytes is in {url}'
         if store is None:
             raise ValueUnavailable(f"{what}, but this worker's connection Secret has no value store (the values key)")
@@ -45,6 +51,8 @@ class Sources:
             run = folder
         if url != store.url_of(f'{run}/{digest}') or not is_run(run) or not re.fullmatch('[0-9a-f]{64}', digest):
             raise ValueUnavailable(f'{what}, but this worker can read values only from {store.url_of(run)}')
+        if self._is_ahead:
+            return store.get(f'{run}/{digest}')
 
         def read() -> bytes:
             content = store.get(f'{run}/{digest}')
@@ -66,7 +74,7 @@ class Sources:
             return texts
 
         try:
-            return with_retries(PAUSES_SECONDS, read)
+            return with_retries(() if self._is_ahead else PAUSES_SECONDS, read)
         except STORE_ERRORS as error:
             raise ValueUnavailable(f'{shared.UNREAD_RESULTS}: {error}') from None
 

@@ -96,6 +96,8 @@ class RabbitIntake(Intake):
         self._outage = RedisOutage(self._in_flight, instructions, self._limits)
         # How many requests wait for Redis to record them. With greenlets, others arrive meanwhile.
         self._entering = 0
+        # While this request runs, one more may begin and wait in the pool.
+        self._ahead_of: Request | None = None
         # Saves other apps a lookup for each task.
         self._has_broadcasts = False
 
@@ -154,6 +156,17 @@ class RabbitIntake(Intake):
             subscriptions.batch_counts[queue] = count
             subscriptions.leave(queue)
             self._consumer.timer.call_after(0, self._pass_by_now, (subscriptions,))
+
+    def take_ahead(self, running: Request) -> None:
+        """A higher prefetch count would also bring new messages that an idle worker should get, so it asks for one."""
+        subscriptions = self._subscriptions
+        if not self._is_connected(subscriptions) or self._outage.is_on:
+            return
+        self._ahead_of, queue = running, subscriptions.queue_of(running.message)
+        if self._surplus:
+            self._take(*self._surplus.pop(0))
+        elif queue:  # Otherwise the subscription has room, and brings the next message.
+            subscriptions.get_one(queue)
 
     def abandon(self, request: Request) -> None:
         self.held.remove(request.message)
@@ -229,13 +242,18 @@ class RabbitIntake(Intake):
             self._begin(request)
         elif is_shutting_down() and _may_requeue(request):
             self._requeue(request)  # A task may have just given it back, and here it would wait until the worker exits.
-        elif self._must_wait(request) and _may_requeue(request):
+        elif self._must_wait(request) and _may_requeue(request) and not self._passes_ahead(request):
             # A message that must not be requeued waits in the pool instead, so the in-flight record has it.
             self._surplus.append(Waiting(request, since or time.monotonic()))
         elif self._enter(request):
             self._begin(request)
         else:
             self._refill_soon()
+
+    def _passes_ahead(self, request: Request) -> bool:
+        running, self._ahead_of = self._ahead_of, None
+        request.arpeggio_may_wait = running is not None and running in state.active_requests and self.may_take_ahead()
+        return bool(request.arpeggio_may_wait)
 
     def _begin(self, request: Request) -> None:
         self._dispatched.add(request)
@@ -285,7 +303,7 @@ class RabbitIntake(Intake):
     def _may_batch(self, request: Request) -> bool:
         """A task that may have to wait for its rate or for a suspect needs its entry, which then says that it waits."""
         # Only the claim script enforces the cordon.
-        if self._instructions.is_ejected or self._instructions.skipped_task:
+        if self._instructions.is_ejected or self._instructions.skipped_task or vars(request).get('arpeggio_may_wait'):
             return False
         is_near_suspect = self._isolation.running or self._isolation.waiting
         return not (is_near_suspect or self._consumer.task_buckets.get(request.task.name))

@@ -50,6 +50,13 @@ class Subscriptions:
         tags = list(self.consumer._active_tags.items()) if self.consumer else []
         return next((queue for queue, each in tags if each == tag), None)
 
+    def get_one(self, queue: str) -> None:
+        """Delivers a message that waits in a subscribed queue, outside the subscription's prefetch count."""
+        channel = self.consumer.channel
+        deliver = channel.callbacks[self.consumer._active_tags[queue]]
+        channel._callbacks[spec.Basic.GetOk] = lambda *fields: deliver(channel._on_get_ok(*fields))
+        channel.send_method(spec.Basic.Get, 'Bsb', (0, queue, False))
+
     def is_broadcast(self, queue: str) -> bool:
         return self.consumer is not None and isinstance(self.consumer._queues.get(queue), Broadcast)
 

@@ -54,6 +54,8 @@ class RedisIntake(Intake):
         self._schedule = schedule
         # The latest channel for tasks. Also when it is closed, it knows the names of the lists.
         self._channel: Channel = None
+        # The latest claim of `take_ahead`.
+        self._claim_ahead: object = None
         # The message that Celery is getting, and its tag, until kombu counts it as delivered.
         self._delivering: tuple[object, str] | None = None
 
@@ -147,6 +149,17 @@ class RedisIntake(Intake):
                 qos.prefetch_count + len(qos._dirty) - len(qos._delivered) + batch_load.calls
             )
             qos.can_consume = lambda: qos.can_consume_max_estimate() > 0
+
+    def take_ahead(self, running: Request) -> None:
+        fetcher = self.fetcher
+        if not fetcher or fetcher.channel._in_poll or fetcher.is_refused or self._held.is_unsure():
+            return
+        qos = fetcher.channel.qos
+        # kombu reads a reply only below its count. Results that are being stored use that up too.
+        qos.prefetch_count = max(qos.prefetch_count, 2 * self._pod.slots + 2)
+        if qos.can_consume() and fetcher.channel.active_queues:
+            self._fetch(fetcher)
+            self._claim_ahead = fetcher.request
 
     def abandon(self, request: Request) -> None:
         """Nothing to do: kombu moves the message from the in-flight record to its queue."""
@@ -257,7 +270,8 @@ class RedisIntake(Intake):
                 self.compare_record()
             return
         # A claim for a batch may bring other tasks, which an idle worker should get.
-        if batch_load.sizes and batch_load.latest_size == 1 and self._free_slots() <= 0:
+        is_surplus = batch_load.sizes and batch_load.latest_size == 1 and self._free_slots() <= 0
+        if is_surplus and channel.arpeggio_fetcher.request is not self._claim_ahead:
             channel.arpeggio_fetcher.claim_size = 1
             self._held.abandon([taken.tag])
             return
