@@ -8,10 +8,11 @@ from __future__ import annotations
 
 import ctypes
 import math
+import sys
 import time
 from ctypes import byref, c_char_p, c_int, c_uint, c_void_p
 
-from ..loaded_cuda import loaded_cuda
+from ..loaded_cuda import lacks_driver, loaded_cuda
 
 # The codes of `CUresult` after which NVIDIA says that the process must be restarted, and uncorrectable hardware errors.
 STICKY_ERRORS = frozenset([214, 220, 226, 700, 702, 710, 714, 715, 716, 717, 718, 719, 721, 810, 911])
@@ -19,17 +20,22 @@ CU_STREAM_PER_THREAD = c_void_p(2)
 CU_STREAM_CAPTURE_MODE_RELAXED = 2
 # A search for the library reads folders, so quick tasks share one. Loading and starting CUDA takes longer than this.
 SEARCH_SECONDS = 0.05
+# Without a driver on the search path, only a task that loads one by its full path can use CUDA.
+SEARCH_SECONDS_WITHOUT_DRIVER = 10
 
 
 class CudaContext:
     def __init__(self) -> None:
         self._cuda: ctypes.CDLL | None = None
-        self._search_at = -math.inf
+        self._searched_at = -math.inf
+        self._lacks_driver = lacks_driver()
 
     def error(self) -> str | None:
         """The name of the error that has killed a context, such as `CUDA_ERROR_ASSERT`."""
-        if self._cuda is None and time.monotonic() >= self._search_at:
-            self._search_at = time.monotonic() + SEARCH_SECONDS
+        may_wait = self._lacks_driver and sys.exc_info()[0] is None  # A task that has just raised may have used CUDA.
+        pause = SEARCH_SECONDS_WITHOUT_DRIVER if may_wait else SEARCH_SECONDS
+        if self._cuda is None and time.monotonic() >= self._searched_at + pause:
+            self._searched_at = time.monotonic()
             self._cuda = loaded_cuda()
         cuda = self._cuda
         if cuda is None:
