@@ -1,7 +1,7 @@
 // Checks out the baseline commit for `npm run bench -- --against <commit>`. The baseline runs as a second Arpeggio with
 // its own servers, and its measurements alternate with those of this checkout.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -11,7 +11,7 @@ import { UsageError } from './options.ts';
 
 /**
  * Extracts the commit into a temporary folder, which is removed when the process exits, and returns the options that
- * measure it. It shares this checkout's `node_modules`, so only the product's own code differs.
+ * measure it. It gets the packages of its own lock file, because it may not work with later ones.
  */
 export function checkOutBaseline(options: BenchOptions): BenchOptions | undefined {
   const { against, profile } = options;
@@ -24,8 +24,16 @@ export function checkOutBaseline(options: BenchOptions): BenchOptions | undefine
   process.once('exit', () => rmSync(checkout, { recursive: true, force: true }));
   const archive = execFileSync('git', ['archive', stdout.trim()], { cwd: ROOT, maxBuffer: 256 * 1024 * 1024 });
   execFileSync('tar', ['-x', '-C', checkout], { input: archive });
-  symlinkSync(join(ROOT, 'node_modules'), join(checkout, 'node_modules'));
+  if (lockedPackagesOf(checkout) === lockedPackagesOf(ROOT))
+    symlinkSync(join(ROOT, 'node_modules'), join(checkout, 'node_modules'));
+  else execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: checkout });
   return { ...options, checkout, profile: profile === undefined ? undefined : join(profile, 'against') };
+}
+
+/** Leaves out the entry of the project itself, whose version differs between releases. */
+function lockedPackagesOf(checkout: string): string {
+  const { packages } = JSON.parse(readFileSync(join(checkout, 'package-lock.json'), 'utf8')) as { packages: object };
+  return JSON.stringify({ ...packages, '': undefined });
 }
 
 /**
