@@ -14,6 +14,7 @@ from . import deadlines
 from .control_messages import ControlMessages
 from .control_queues import listen_under_any_name, make_exclusive
 from .existing_queues import ExistingQueues
+from .header_table import load_headers
 from .keyed_intake import KeyedIntake
 from .publisher_confirms import disconnect_if_interrupted, select_confirms_again
 from .republish import mark_if_republished, requeue_or_republish
@@ -65,6 +66,8 @@ class RabbitReplacements:
         yield wrap(
             'kombu:Consumer._basic_consume(self, queue, consumer_tag, no_ack, nowait)', intake.consume_unless_keyed
         )
+        # Decodes headers with less work.
+        yield wrap('amqp.serialization:loads(format, buf, offset)', load_headers)
         # Marks a republished message as redelivered.
         yield wrap('kombu.transport.pyamqp:Message.__init__(self, msg, channel)', mark_if_republished)
         # These two fill the free slot, and update the in-flight record. A reject republishes where needed.
