@@ -40,6 +40,7 @@ from .connections.changing_servers import ChangingServers
 from .connections.forked_pools import replace_inherited_locks
 from .connections.script_calls import run_on_busy_connection
 from .connections.sentinel_failover import SentinelFailover
+from .consuming.direct_dispatch import write_without_polling
 from .consuming.fixed_concurrency import refuse_resizing
 from .consuming.message_origin import record_origin
 from .consuming.refused_consumer import reconnect_if_refused
@@ -515,6 +516,8 @@ class Replacements:
         )
         yield wrap('celery.concurrency.asynpool:AsynPool._on_hard_timeout(self, job)', waits.on_hard_timeout)
         yield wrap('billiard.pool:TimeoutHandler.handle_timeouts(self)', waits.handle_timeouts)
+        # Writes a job to an idle process at once.
+        yield wrap('celery.concurrency.asynpool:AsynPool._create_write_handlers(self, hub)', write_without_polling)
         # Keeps running tasks when the connection breaks.
         yield wrap('celery.concurrency.asynpool:AsynPool.flush(self)', keep_running_jobs)
         # Lets the worker reconnect while a process exits.
