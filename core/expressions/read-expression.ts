@@ -158,7 +158,8 @@ function describeEvaluationError(error: unknown, text: string): string {
   if (code === 'unsupported_type')
     return (
       `the condition cannot be evaluated: ${shorten(part)} uses an array, a tensor, a frame or a long field beside ` +
-      'them, which only tasks can read; return what the condition needs as a plain value, for example with item()'
+      'them, which only tasks can read; return what the condition needs as a plain value, for example with item(), ' +
+      'in a dict whose keys are strings'
     );
   return `the condition cannot be evaluated: ${code.replaceAll('_', ' ')} at ${shorten(part)}`;
 }

@@ -40,6 +40,10 @@ def frame():
     return pandas.DataFrame({'score': [0.5, None], 'team': pandas.Categorical(['a', 'b']), 'text': ['x', 'y']}, days)
 
 
+def optimizer_state():
+    return {'state': {1: {'step': matrix(torch.float32, 1, 1)}, 0: {}}}
+
+
 def samples():
     return {
         'tensor': matrix(torch.float32).requires_grad_().T,
@@ -50,6 +54,8 @@ def samples():
         'series': frame()['score'],
         'trial': Trial(0.5, numpy.ones(2, 'f2')),
         'bytes': b'\xff',
+        'optimizer': optimizer_state(),
+        'keys': [{numpy.int64(2): {0.5: 'a', None: 'b', '3': 'c'}}, Trial(0.5, {1: 2})],
     }
 
 
@@ -74,6 +80,9 @@ def make(kind, padding=0):
         'tensor': lambda: matrix(torch.float32),
         'tensors': lambda: [matrix(torch.float32, 1), matrix(torch.bfloat16, 1)],
         'frame': frame,
+        'optimizer': optimizer_state,
+        'scores': lambda: {0: numpy.float32(0.5)},
+        'NaT': lambda: [pandas.NaT],
         'trial': lambda: Trial(0.5),
         'path': lambda: [numpy.ones(1), pathlib.Path('model.pt')],
         'sparse': lambda: matrix(torch.float32).to_sparse(),
@@ -104,6 +113,16 @@ def embed_two_at_most(items):
     if len(items) > 2:
         raise torch.cuda.OutOfMemoryError('CUDA out of memory.')
     return embed(items)
+
+
+@app.task(name='by_position')
+def by_position(items):
+    return [{item: matrix(torch.float32, 1)} for item in items]
+
+
+@app.task(name='keys_of')
+def keys_of(value):
+    return list(value)
 
 
 @app.task(name='same')

@@ -94,6 +94,18 @@ describe.each(['inline', 'stored'] as const)('a result with arrays that is %s, o
     expect(got).toEqual([[matrix, ['float32 [0,1,2]'], { score: 1, weights: 'int16 [1]' }]]);
   });
 
+  test('keeps its integer keys through `$result`, which are strings in TypeScript', async () => {
+    const keys = withValue('keys_of', { args: [{ $result: 'made.value.state' }] });
+    expect(await endOf(place, make('optimizer', place, { cache: { ttl: '1h' } }), keys)).toEqual([1, 0]);
+    const got = await endOf(place, make('optimizer', place), withValue('show', { queue: 'typescript' }));
+    expect(got).toEqual([{ state: { 0: {}, 1: { step: ['float32 [0]'] } } }]);
+  });
+
+  test('keeps the integer keys of the items of a batch', async () => {
+    const map = { task: 'by_position', range: 3, batch: 2 };
+    expect(await endOf(place, { map }, { map: { task: 'keys_of' } })).toEqual([[0], [1], [2]]);
+  });
+
   test('gives a TypeScript step a frame as an Arrow stream', async () => {
     const got = await endOf(place, make('frame', place), withValue('show', { queue: 'typescript' }));
     expect(got).toEqual([expect.stringMatching(/^bytes ffffffff.+ffffffff00000000$/)]);
@@ -120,15 +132,32 @@ describe.each(['inline', 'stored'] as const)('a result with arrays that is %s, o
   });
 
   // Remove in 0.12.0.
-  test.each(['tensor', 'frame'])('fails a step in a worker of the last release, and says why: %s', async (kind) => {
-    const got = await errorOf(place, make(kind, place), withValue('describe', { queue: 'older' }));
-    expect(got).toContain('Arpeggio 0.11.0 or later');
-  });
+  test.each(['tensor', 'frame', 'scores'])(
+    'fails a step in a worker of the last release, and says why: %s',
+    async (kind) => {
+      const got = await errorOf(place, make(kind, place), withValue('describe', { queue: 'older' }));
+      expect(got).toContain('Arpeggio 0.11.0 or later');
+    },
+  );
 
   test('has one row for each item of a batch', async () => {
     expect(await endOf(place, embed, { task: 'describe' })).toEqual(rows);
     expect(await endOf(place, embed, { map: { task: 'describe' } })).toEqual(rows);
   });
+});
+
+test('with `binary`, integer keys are kept beside a tensor, and become strings beside arrays alone', async () => {
+  const keys = withValue('keys_of', { args: [{ $result: 'made.value.state' }] });
+  expect(await endOf('stored', make('optimizer', 'inline', { binary: true }), keys)).toEqual([1, 0]);
+  expect(await endOf('stored', make('scores', 'inline', { binary: true }), withValue('keys_of'))).toEqual(['0']);
+});
+
+test('a step that returns NaT fails with an error that says what to do', async () => {
+  expect(await errorOf('inline', make('NaT'), { task: 'describe' })).toMatch(/EncodeError.*NaT.*return None/);
+});
+
+test('a client gets a dict with integer keys as an object', async () => {
+  expect(await endOf('inline', make('optimizer'), withValue('same'))).toEqual({ state: { 0: {}, 1: { step: [[0]] } } });
 });
 
 test('the rows of a batch go to the value store when their list is too long for a message', async () => {

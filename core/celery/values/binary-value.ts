@@ -68,6 +68,11 @@ export interface Placeholder {
   readonly library?: 'numpy' | 'torch' | 'pandas';
   /** With `torch`: the name of its type, such as `bfloat16`. */
   readonly dtype?: string;
+  /**
+   * A Python dict with keys other than strings, as JSON has it. Its tensor is empty, and `keys` has the keys with their
+   * types, in the same order.
+   */
+  readonly entries?: unknown;
 }
 
 export interface BinaryValue {

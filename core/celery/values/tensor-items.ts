@@ -66,6 +66,7 @@ function typedArrayOf(dtype: Exclude<TensorType, 'BOOL'>, data: Uint8Array): Arr
 export function binaryValueAsJson(content: Uint8Array, describesOthers: boolean = false): JsonText {
   const binary = decodeBinaryValue(content);
   const jsonOf = (tensor: Tensor, placeholder: Placeholder): unknown => {
+    if (placeholder.entries !== undefined) return placeholder.entries;
     const rows = tensor.shape.reduce((product, size) => product * (size || 1), 1);
     const isEmpty = tensor.data.length === 0 && rows > maxEmptyRows;
     const other = isEmpty

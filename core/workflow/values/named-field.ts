@@ -87,7 +87,8 @@ function encodedSpan(text: JsonText): Span | undefined {
 }
 
 function kindOf(text: JsonText): string {
-  if (isInlineValue(text)) return 'an array, a tensor, a frame or a registered type that holds one';
+  if (isInlineValue(text))
+    return 'an array, a tensor, a frame or a registered type that holds one, or a dict with numbers as keys';
   const encoded = encodedSpan(text);
   const kind = describeJsonType(text.slice(...(encoded ?? [])) as JsonText);
   return encoded === undefined || kind === 'an object' ? kind : `a registered type that is encoded as ${kind}`;

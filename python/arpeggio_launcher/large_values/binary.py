@@ -17,6 +17,7 @@ from kombu.exceptions import EncodeError
 from kombu.utils import json as kombu_json
 
 from .. import shared_with_operator as shared
+from .dict_keys import TypedKeys, with_typed_keys
 from .libraries import MissingLibrary, bytes_of_frame, bytes_of_tensor, frame_in, is_instance, required, tensor_in
 
 # The types of safetensors, with NumPy's name and the letter of `struct`.
@@ -42,9 +43,9 @@ TYPES_BY_TORCH = {
     **{f'{kind}{bits}': f'{kind[0].upper()}{bits}' for kind in ('uint', 'int', 'float') for bits in (8, 16, 32, 64)},
 }
 LENGTH_BYTES = 8
-# Workers of 0.10.0 would take a tensor for an array, and a frame for bytes. With these fields they fail, and show the
-# text as the name of an unknown type. Remove in 0.12.0.
-REFUSED_BY_OLDER_WORKERS = {'as': 'numpy', 'descr': 'a tensor or frame that needs a worker of Arpeggio 0.11.0 or later'}
+# Workers of 0.10.0 would take a tensor or a dict for an array, and a frame for bytes. With these fields they fail, and
+# show the text as the name of an unknown type. Remove in 0.12.0.
+REFUSED_BY_OLDER_WORKERS = {'as': 'numpy', 'descr': 'a value that needs a worker of Arpeggio 0.11.0 or later'}
 
 
 class Tensor(NamedTuple):
@@ -89,20 +90,34 @@ def encode_result(result: object, *, is_refused: bool = False) -> tuple[bytes, b
         raise EncodeError(error) from None
 
 
-def encode_binary(result: object, *, is_refused: bool = False) -> tuple[bytes, bool]:
+def encode_binary(result: object, *, is_refused: bool = False, keeps_keys: bool = False) -> tuple[bytes, bool]:
     """The object for the store, and whether it is binary. Without bytes and arrays it is the JSON of the result.
 
     `is_refused`: the step has no `binary`, and JSON has refused its result. What kombu can encode then stays JSON.
     """
+    if not (is_refused or keeps_keys):
+        with contextlib.suppress(TypeError):  # With only bytes and arrays, `binary` gives the keys of JSON.
+            return _encoded(result, is_refused=False, keeps_keys=False)
+    return _encoded(with_typed_keys(result), is_refused=is_refused, keeps_keys=True)
+
+
+def _encoded(result: object, *, is_refused: bool, keeps_keys: bool) -> tuple[bytes, bool]:
     mark, tensors = str(uuid.uuid4()), []
 
     class Encoder(kombu_json.JSONEncoder):
         def default(self, value: Any) -> Any:
+            return with_typed_keys(self._replacement(value)) if keeps_keys else self._replacement(value)
+
+        def _replacement(self, value: Any) -> Any:
+            if keeps_keys and type(value).__name__ == 'NaTType':
+                raise TypeError('pandas.NaT cannot be stored outside a frame; return None in its place')
             if is_refused or not (isinstance(value, (bytes, bytearray)) or is_array(value) or _is_number(value)):
                 with contextlib.suppress(TypeError):
                     return super().default(value)
             if _is_number(value):
                 return float(value) if value.dtype.kind == 'f' else value.item()
+            if not keeps_keys and _needs_library(value):
+                raise TypeError('a result with tensors or frames keeps its keys')
             found = _tensor_of(value)
             if found is None:
                 return _encoded_by_kombu(value)
@@ -150,6 +165,10 @@ def _is_number(value: Any) -> bool:
     return is_instance(value, 'numpy', 'generic') and value.dtype.kind in 'biuf'
 
 
+def _needs_library(value: object) -> bool:
+    return is_instance(value, 'torch', 'Tensor') or is_instance(value, 'pandas', 'DataFrame', 'Series')
+
+
 def _encoded_by_kombu(value: object) -> Any:
     try:
         return kombu_json.JSONEncoder().default(value)
@@ -161,6 +180,8 @@ def _tensor_of(value: Any) -> tuple[Tensor, dict[str, Any]] | None:
     """The data of a value, and the fields of its placeholder. None for a type that has no binary form."""
     if isinstance(value, (bytes, bytearray)):
         return Tensor('U8', (len(value),), value), {'as': 'bytearray' if isinstance(value, bytearray) else 'bytes'}
+    if isinstance(value, TypedKeys):
+        return Tensor('U8', (0,), b''), {**vars(value), **REFUSED_BY_OLDER_WORKERS}
     if is_instance(value, 'torch', 'Tensor'):
         data, dtype, shape = bytes_of_tensor(value), str(value.dtype).rpartition('.')[2], tuple(value.shape)
         fields = {'library': 'torch', 'dtype': dtype, **REFUSED_BY_OLDER_WORKERS}
@@ -204,6 +225,8 @@ def _file_of(metadata: dict[str, str], tensors: list[Tensor]) -> bytes:
 
 def _value_of(tensor: Tensor, fields: dict[str, Any]) -> Any:
     held_as, library, shape = fields.get('as'), fields.get('library'), tuple(fields.get('shape', tensor.shape))
+    if 'keys' in fields:
+        return dict(zip(fields['keys'], fields['entries'].values()))
     if library == 'torch':
         return tensor_in(tensor.data, fields['dtype'], shape)
     if library == 'pandas':

@@ -16,6 +16,7 @@ from kombu.utils.json import dumps
 
 from .. import shared_with_operator as shared
 from .binary import encode_result, is_list, items_of
+from .dict_keys import with_typed_keys
 
 # The attribute of a request that has its `EncodedResult` while that is being stored.
 ENCODED_RESULT = 'arpeggio_encoded_result'
@@ -67,14 +68,14 @@ def _encoded(result: Any, header: dict[str, Any]) -> EncodedResult:
     def inline(part: Any) -> object:
         """A registered type with an array is inlined as a whole, so that its decoder gets the array."""
         if hasattr(part, '__json__'):
-            return part.__json__()
+            return with_typed_keys(part.__json__())
         data, has_arrays = encode_result(part, is_refused=True)
         if not has_arrays:
             return json.loads(data)
         inlined.append(part)
         return {shared.INLINE_KEY: base64.b64encode(data).decode(), **_stub_of(data)}
 
-    text = dumps(value, default=inline)
+    text = dumps(with_typed_keys(value), default=inline)
     if text.count(f'{{"{shared.INLINE_KEY}":') != len(inlined):
         raise EncodeError(f'a result with arrays cannot have the key {shared.INLINE_KEY}; rename it')
     return EncodedResult(result, content, is_binary, json.loads(text), len(text), is_plain=not inlined)

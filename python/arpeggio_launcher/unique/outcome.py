@@ -129,7 +129,7 @@ def _fields_of_value(value: Any, task: Task) -> dict[str, Any]:
     except Exception:
         if not encoded and task.backend.serializer != 'json':
             raise NotShared(OTHER_FORMAT) from None
-        return encoded or {'unencodable': type(value).__name__, **_as_binary(value)}
+        return encoded or {'unencodable': type(value).__name__, **_as_binary(value, keeps_keys=True)}
     if not encoded and task.backend.serializer != 'json' and loads(text) != value:
         raise NotShared(OTHER_FORMAT)
     return {'result': value, **encoded}
@@ -152,10 +152,10 @@ def _accepted_by(task: Task) -> Any:
     return serialization.prepare_accept_content(task.app.conf.accept_content)
 
 
-def _as_binary(value: Any) -> dict[str, Any]:
+def _as_binary(value: Any, *, keeps_keys: bool = False) -> dict[str, Any]:
     """The value as a step with `binary` stores it. Empty if that cannot."""
     try:
-        content, is_binary = encode_binary(value)
+        content, is_binary = encode_binary(value, keeps_keys=keeps_keys)
     except Exception:
         return {}
     return {'binary': base64.b64encode(content).decode()} if is_binary else {'result': loads(content)}

@@ -76,9 +76,10 @@ function containerKindOf(value: object, name: string): string {
 export function decodeStoredValue(content: Uint8Array): unknown {
   if (!isBinaryValue(content)) return decodeValue(storedValueAsJson(content));
   const binary = decodeBinaryValue(content);
-  return decodeValue(binary.valueText, (object) => {
+  return decodeValue(binary.valueText, (object, decode) => {
     const tensor = tensorOf(object, binary);
-    return tensor === undefined ? undefined : valueOf(tensor, object);
+    if (tensor === undefined) return undefined;
+    return 'entries' in object ? decode(object['entries']) : valueOf(tensor, object);
   });
 }
 

@@ -32,7 +32,7 @@ function decodeTyped({ __type__: type, __value__: value }: TypedValue): unknown 
 }
 
 /** Returns the value that an object is a placeholder for, or undefined if it is an ordinary object. */
-type Revive = (object: Readonly<Record<string, unknown>>) => unknown;
+type Revive = (object: Readonly<Record<string, unknown>>, decode: (part: unknown) => unknown) => unknown;
 
 /** Decodes the text of an argument or a result, including typed values. An integer that is not safe is a BigInt. */
 export function decodeValue(text: JsonText, revive?: Revive): unknown {
@@ -46,7 +46,7 @@ function withTypes(value: unknown, revive: Revive | undefined): unknown {
   if (typeof value !== 'object' || value === null) return value;
   // The fields of a registered type may have placeholders.
   if (isTyped(value)) return decodeTyped(revive ? { ...value, __value__: withTypes(value.__value__, revive) } : value);
-  const revived = revive?.(value as Readonly<Record<string, unknown>>);
+  const revived = revive?.(value as Readonly<Record<string, unknown>>, (part) => withTypes(part, revive));
   return revived ?? Object.fromEntries(Object.entries(value).map(([key, item]) => [key, withTypes(item, revive)]));
 }
 
