@@ -43,6 +43,7 @@ test('in the TypeScript SDK, a task with `batchSize` takes one item and gives on
   await gives(chain(batched.s('abc', 2), add.s(1)), 7);
   await gives(map(batched.s(), ['a', 'bc']), [1, 2]);
   expectTypeOf(outputOf(map(batched.s(), ['a'], { batch: 2 }))).toEqualTypeOf<number[]>();
+  await gives(chain(split.s('a bc d'), map(batched.s(), { batch: 2 })), [1, 2, 1]);
   await gives(batched.map(['a', 'bc']), [1, 2]);
   // @ts-expect-error -- a caller sends one item
   batched.si(['a']);

@@ -1,12 +1,11 @@
 // Decides which calls of a task with `batchSize` may share a batch, as `batching/batch_keys.py` of the launcher does.
 import { elements, entries } from '#core/base/json-span.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import { keyHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
+import { batchHeader, keyHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { referenceArgumentsHeader } from '#core/celery/values/large-value.ts';
 import { streamHeader } from '#core/celery/values/streamed-arguments.ts';
 import { applicationHeadersOf } from '#core/traffic/application-headers.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import { batchHeader } from '../../tasks/calls/batch-results.ts';
 import type { Batching } from '../../tasks/task-options.ts';
 
 /**

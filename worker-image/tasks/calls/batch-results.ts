@@ -24,5 +24,3 @@ export function withoutErrors(returned: unknown): unknown {
   if (error !== undefined) throw error;
   return returned;
 }
-
-export const batchHeader = 'arpeggio_batch';

@@ -2,10 +2,11 @@
 // outcome: success, failure, retry, ignore or reject.
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
+import { batchHeader } from '#core/celery/task-message.ts';
 import { maySplitHeader } from '#core/gpus/out-of-memory.ts';
 import { withJournal } from '../../logs/call-output.ts';
 import { backoffSeconds, defaultMaxRetries, defaultRetryDelaySeconds, shouldAutoRetry } from '../auto-retry.ts';
-import { batchHeader, itemIn, resultsOfBatch, withoutErrors } from './batch-results.ts';
+import { itemIn, resultsOfBatch, withoutErrors } from './batch-results.ts';
 import { isError } from '../errors/is-error.ts';
 import type { BatchOutcome, CallHost, CallOutcome, PrintStream, TaskRequest } from './call.ts';
 import { buildContext, runWithOrigin, type TaskContext } from '../context.ts';
