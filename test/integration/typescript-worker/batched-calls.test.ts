@@ -1,13 +1,18 @@
-import { afterEach, describe, expect, onTestFinished, test } from 'vitest';
+import { afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
+import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
+import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import { runPython } from '../../support/celery/celery.ts';
 import { withBroker } from '../../support/connection.ts';
 import { gateFixture } from '../../support/processes/task-gates.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { brokerOf } from '../../support/redis/clients.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
+import { startWorkerDrivenChain } from '../../support/runs/worker-driven-chain.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 
 const tasks = new URL('../worker/batched-tasks.ts', import.meta.url).pathname;
@@ -87,5 +92,97 @@ describe.each(['Redis', 'RabbitMQ'])('on %s, a TypeScript worker', (broker) => {
     const exit = third.stop('SIGTERM');
     nextGate.open();
     expect([await exit, await until(drained)]).toEqual([0, drained.map((item) => [item, 5])]);
+  });
+});
+
+describe('in the batches of a TypeScript worker', () => {
+  const work = async (queue: string, concurrency = 1): Promise<void> => {
+    const connection = redis.connection();
+    workers.push(await startWorker({ connection, tasks, queues: queue, concurrency, podUid: queue }));
+  };
+  const read = async (id: string) =>
+    JSON.parse((await redis.resultKeys().get(`celery-task-meta-${id}`)) ?? '{}') as {
+      status?: string;
+      result: [item: unknown, size: number];
+    };
+  async function resultsOf(ids: readonly string[]) {
+    const readAll = () => Promise.all(ids.map(read));
+    await expect.poll(async () => (await readAll()).map(({ status }) => status)).toEqual(ids.map(() => 'SUCCESS'));
+    return (await readAll()).map(({ result }) => result);
+  }
+
+  beforeAll(async () => {
+    const connection = redis.connection();
+    await new RedisBroker(brokerOf(connection)).setRules(
+      new Map([
+        ['unique', trafficRulesOf({ unique: [{ task: 'inThread' }] })],
+        ['limited', trafficRulesOf({ maxInFlight: 3 })],
+        ['keyed', trafficRulesOf({ perKey: { key: 'args[0]', maxInFlight: 1 } })],
+      ]),
+    );
+    await runPython(
+      { app: new URL('../worker/client.py', import.meta.url).pathname, connection },
+      `
+from celery import chord
+def call(queue, at, *items):
+    return app.signature('inThread', items, queue=queue).set(task_id=f'{queue}{at}')
+for name in 'ab':
+    chord([call('chords', f'{name}{at}', f'{name}{at}') for at in range(3)], call('chords', name)).delay()
+for queue, items in dict(history=['a', 'throw', 'b'], unique='abacb', limited='abcdefg', keyed='aabbcc').items():
+    for at, item in enumerate(items):
+        call(queue, at, item).delay()
+for at, tenant in enumerate('aba'):
+    call('stamped', at, tenant).stamp(tenant=tenant).delay()`,
+    );
+  });
+
+  test('the members of two chords run together, and each body gets the results of its own, in order', async () => {
+    await work('chords');
+    const joined = (await resultsOf(['chordsa', 'chordsb'])).map(([members]) => members);
+    expect(joined).toEqual(['a', 'b'].map((name) => itemsOf(3, name).map((item) => [item, 6])));
+  });
+
+  test('the steps of worker-driven runs run together, and each is claimed for its own run', async () => {
+    const items = itemsOf(3, 'run');
+    const runs = await Promise.all(
+      items.map((item) => startWorkerDrivenChain(redis.connection(), 'inThread', ['driven', 'driven'], item)),
+    );
+    await work('driven');
+    await expect
+      .poll(() => Promise.all(runs.map((run) => run.result())))
+      .toMatchObject(items.map((item) => ({ status: 'SUCCESS', result: [[item, 3], 3] })));
+    for (const run of runs) expect(await run.outcomes()).toEqual(['Succeeded', 'Succeeded']);
+  });
+
+  test('each call has one end in the task history, although the batch was halved', async () => {
+    await work('history');
+    const ends = async () =>
+      (await redis.resultKeys().lrange(attemptEventListKey, 0, -1))
+        .flatMap((text) => (JSON.parse(text) as AttemptEventBatch).notes)
+        .filter(({ queue, attempt }) => queue === 'history' && attempt !== 'Begun')
+        .map(({ id, attempt }) => `${id} ${attempt}`)
+        .toSorted();
+    await expect.poll(ends).toEqual(['history0 Returned', 'history1 Raised', 'history2 Returned']);
+  });
+
+  test('with `unique`, a duplicate is no item, and gets the result of its own primary call', async () => {
+    await work('unique');
+    expect(await resultsOf(itemsOf(5, 'unique'))).toEqual(['a', 'b', 'a', 'c', 'b'].map((item) => [item, 3]));
+  });
+
+  test("a queue's `maxInFlight` counts calls", async () => {
+    await work('limited', 2);
+    const sizes = (await resultsOf(itemsOf(7, 'limited'))).map(([, size]) => size);
+    expect(Math.max(...sizes)).toBe(3);
+  });
+
+  test('with `perKey.maxInFlight: 1`, a batch has one call of each key', async () => {
+    await work('keyed');
+    expect(await resultsOf(itemsOf(6, 'keyed'))).toEqual(['a', 'a', 'b', 'b', 'c', 'c'].map((item) => [item, 3]));
+  });
+
+  test('calls that Celery has stamped with different tenants never run together', async () => {
+    await work('stamped');
+    expect((await resultsOf(itemsOf(3, 'stamped'))).map(([, size]) => size)).toEqual([2, 1, 2]);
   });
 });

@@ -147,6 +147,13 @@ describe('a TypeScript worker with a task that has `batchSize`', () => {
       of: (item) => headersOf({ 'X-Tenant': item }),
     },
     { why: 'different tenants', isShared: false, of: (item) => headersOf({ 'X-Tenant': item }) },
+    { why: 'different stamps', isShared: false, of: (tenant) => ({ stamps: json({ tenant }) }) },
+    {
+      why: 'stamps in `batchAcross`',
+      isShared: true,
+      batchAcross: ['tenant'],
+      of: (tenant) => ({ stamps: json({ tenant }) }),
+    },
     { why: 'different further arguments', isShared: false, of: (item) => ({ argsText: json([item, item]) }) },
     { why: 'different named arguments', isShared: false, of: (item) => ({ kwargsText: json({ _unit: item }) }) },
     { why: 'different time limits', isShared: false, of: (item) => ({ timelimit: [60 + item, null] }) },

@@ -12,20 +12,17 @@ import type { Batching } from '../../tasks/task-options.ts';
  * Calls with equal keys may share a batch. Undefined for a call that runs alone. So does a redelivered one, which may
  * have broken the worker of its last batch.
  */
-export function batchKeyOf(
-  delivery: Delivery,
-  message: TaskMessage,
-  { across, itemName }: Batching,
-): string | undefined {
-  const { task, headers, redelivered, timelimit } = message;
-  if (redelivered || delivery.suspicion !== undefined || headers.has(onLostHeader) || headers.has(streamHeader))
+export function batchKeyOf(delivery: Delivery, message: TaskMessage, batching: Batching): string | undefined {
+  const { task, headers, stamps, redelivered, timelimit } = message;
+  if (redelivered || delivery.suspicion !== undefined || [onLostHeader, streamHeader].some((name) => headers.has(name)))
     return undefined;
   if (decodeString(headers.get(batchHeader)) === task) return undefined;
-  const further = furtherArgumentsOf(message, itemName);
+  const further = furtherArgumentsOf(message, batching.itemName);
   if (further === undefined) return undefined;
   // A call may read only the large values of its own run.
   const run = headers.has(referenceArgumentsHeader) ? decodeString(headers.get(keyHeader))?.split('/')[0] : undefined;
-  const compared = headers.size === 0 ? [] : applicationHeadersOf(headers, across).map((each) => JSON.stringify(each));
+  const all = stamps === '{}' ? headers : new Map(headers).set('stamps', stamps);
+  const compared = all.size === 0 ? [] : applicationHeadersOf(all, batching.across).map((each) => JSON.stringify(each));
   return JSON.stringify([task, delivery.queue, timelimit, run, further, compared.sort()]);
 }
 
