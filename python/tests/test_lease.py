@@ -5,6 +5,7 @@ from unittest.mock import Mock
 import pytest
 from celery.worker import state
 
+from arpeggio_launcher.consuming.batch_load import BatchLoad
 from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.endings.ending import Ending
 from arpeggio_launcher.liveness.lease import Lease
@@ -42,6 +43,17 @@ def test_a_worker_reports_a_batch_of_single_calls_as_one_running_task_and_the_ti
         work.count_end(request)
         state.active_requests.remove(request)
     assert work.totals() == {'ended': 4, 'workedMs': 2000, 'running': 0, 'sharedMs': 6000}
+
+
+def test_a_worker_reports_a_batch_size_only_while_it_gets_batched_calls(monkeypatch):
+    load, pod = BatchLoad(), Mock(worker_pool='pool', slots=1, queues=['q'], keeps_result_store=False)
+    monkeypatch.setattr('arpeggio_launcher.liveness.lease.batch_load', load)
+    lease = Lease(pod, Mock(), Mock(is_cordoned=bool), Mock(), Mock(room=lambda: None), WorkDone(), Mock(report=dict))
+    task = Mock(batch_size=8)
+    task.name = 'model'
+    for key, sizes in (('key', {'model': 8}), (None, None), ('key', {'model': 8})):
+        load.see(Mock(arpeggio_batch_key=key, task=task))
+        assert json.loads(lease._report()).get('batchSizes') == sizes
 
 
 def test_a_worker_reports_rabbitmq_as_unreachable_while_its_connection_is_silent_or_closed():

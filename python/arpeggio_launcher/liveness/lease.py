@@ -131,7 +131,7 @@ class Lease:
         room = self.isolation.room()
         if room is not None:
             report.update(room=min(room, self.pod.slots), isolatesSuspect=True)
-        if batch_load.sizes:
+        if batch_load.latest_size > 1:  # Plain tasks need a slot each, also after a batch.
             report['batchSizes'] = dict(batch_load.sizes)
         if self.command:
             report['command'] = self.command
