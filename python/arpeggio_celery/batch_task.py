@@ -78,17 +78,19 @@ class BatchTask(Task):
         item, args, kwargs = self.arpeggio_split(args, kwargs)
         return self.arpeggio_run_items([item], args, kwargs)[0]
 
-    def arpeggio_run_items(self, items: list[Any], args: Any, kwargs: Any) -> Any:
+    def arpeggio_run_items(self, items: list[Any], args: Any, kwargs: Any) -> list[Any]:
         """Returns for each item its result or its exception."""
         size = len(items)  # The function may change its list.
         results = self.arpeggio_function(items, *args, **kwargs)
         if results is None:
             return [None] * size
-        is_list = isinstance(results, (list, tuple)) or bool(getattr(results, 'shape', ()))
+        # Iterating over a table gives its columns, and the index of a pandas Series need not start at 0.
+        is_array = bool(getattr(results, 'shape', ())) and not hasattr(results, 'columns')
+        is_list = is_array or isinstance(results, (list, tuple))
         if not is_list or len(results) != size:
             found = f'{len(results)} results' if is_list else f'a value of the type {type(results).__name__}'
             raise BatchMismatch(f'{self.name} returned {found} for {size} items: return a list with one for each item')
-        return results
+        return list(results)
 
 
 def _run_call(task: BatchTask, args: Any, kwargs: Any) -> Any:

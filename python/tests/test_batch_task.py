@@ -6,9 +6,11 @@ from celery.app import trace
 from celery.exceptions import ImproperlyConfigured
 
 from arpeggio_celery import BatchTask
+from arpeggio_launcher.app_reports.app_description import describe
 from arpeggio_launcher.batching.batch_keys import batch_key_of
 from arpeggio_launcher.batching.shared_runs import Call, SharedRuns
 from arpeggio_launcher.shared_with_operator import BATCH_HEADER, ON_LOST_HEADER
+from arpeggio_launcher.user_app.sample_call import sample_call_of
 
 
 def task_of(function, **options):
@@ -59,6 +61,22 @@ def test_a_list_of_another_length_is_never_matched_to_the_calls():
     assert results == [1, 'BatchMismatch', 2]
 
 
+def test_no_call_gets_a_column_of_a_table_as_its_result():
+    class Table:
+        columns = ('label', 'score')
+
+        def __init__(self, items):
+            self.shape = len(items), 2
+
+        def __len__(self):
+            return self.shape[0]
+
+        def __iter__(self):
+            return iter(self.columns)
+
+    assert run_batch(Table, [1, 2])[0] == ['BatchMismatch'] * 2
+
+
 def test_an_item_that_the_apps_own_call_converts_shares_no_list_with_unconverted_ones():
     class Converting(BatchTask):
         def __call__(self, item):
@@ -79,6 +97,20 @@ def test_the_batch_of_a_map_is_passed_whole_and_fails_with_the_error_of_an_item(
 def test_a_wrong_option_is_named_with_its_task(name, value):
     with pytest.raises(ImproperlyConfigured, match=f'{name} of the task model is {value!r}: set it to'):
         task_of(lambda items: items, **{name: value})
+
+
+def test_arpeggio_init_gets_no_reason_to_set_prefetch_or_tasks_per_slot():
+    described = describe(task_of(lambda items: items).app)
+    assert 'model' in described['tasks']
+    assert described['batchSizes'] == {}
+    assert 'OwnStrategy' not in described['settings']
+
+
+def test_arpeggio_init_suggests_a_call_with_one_item():
+    def model(texts: list[str], labels: list[str]):
+        return texts
+
+    assert sample_call_of(task_of(model))['args'] == ['text', []]
 
 
 def key_of(args=(1,), kwargs=None, **headers):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from typing import TYPE_CHECKING, Any
 
+from .batched_tasks import is_batch_task
 from .signatures import signature_of
 
 if TYPE_CHECKING:
@@ -27,12 +28,13 @@ def sample_call_of(task: Task) -> dict[str, Any] | None:
     return {
         'task': task.name,
         'parameters': [each.name for each in (*positional, *named)],
-        'args': [_sample_for(each) for each in positional],
+        'args': [_sample_for(each, at == 0 and is_batch_task(task)) for at, each in enumerate(positional)],
         'kwargs': {each.name: _sample_for(each) for each in named},
     }
 
 
-def _sample_for(parameter: inspect.Parameter) -> object:
+def _sample_for(parameter: inspect.Parameter, is_batch: bool = False) -> object:
     annotation = parameter.annotation
     name = annotation.__name__ if isinstance(annotation, type) else str(annotation)
-    return SAMPLES_BY_TYPE.get(re.split(r'[\[ ]', name)[0].rpartition('.')[2].lower(), 1)
+    name = name.partition('[')[2] if is_batch else name  # The caller sends one item of the list.
+    return SAMPLES_BY_TYPE.get(re.split(r'[\[\] ]', name)[0].rpartition('.')[2].lower(), 1)
