@@ -53,7 +53,13 @@ import { contextHeaders, ignoredHeaders, nestingHeaders, protocolHeaders } from 
 import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/worker-driven-runs/one-trip-step.ts';
 import { canvasHeader } from '#core/worker-driven-runs/step-claim.ts';
 import { attemptEventListBytesKey, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
-import { BrokerKeys, ORPHANED_SECONDS, MAX_DEAD_LETTERS, KEPT_STARTS } from '#io/brokers/broker-keys.ts';
+import {
+  KILL_MARK_PREFIX,
+  BrokerKeys,
+  ORPHANED_SECONDS,
+  MAX_DEAD_LETTERS,
+  KEPT_STARTS,
+} from '#io/brokers/broker-keys.ts';
 import { etaHoldMs } from '#io/brokers/schedule.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { identityHeaders } from '#io/brokers/rabbitmq/in-flight/call-identity.ts';
@@ -106,6 +112,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     EARLY_TAGS_KEY: keys.earlyTags(''),
     TAG_START: workerTagPrefix('').slice(0, -1),
     WITHDRAWN_KEY: keys.marked,
+    KILL_MARK_PREFIX,
     DEATHS_KEY: keys.deaths,
     DEAD_LETTERS_KEY: keys.deadLetters(''),
     BEAT_KEY: keys.beat,

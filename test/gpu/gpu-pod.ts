@@ -17,7 +17,12 @@ export async function startGpuPod(
   const uid = randomUUID();
   const { python, env } = await gpuMachine();
   const worker = await startLaunched({
-    ...{ python, app, connection, podUid: uid, queues: [uid], ...options },
+    python,
+    app,
+    connection,
+    podUid: uid,
+    queues: [uid],
+    ...options,
     env: { ...env, ARPEGGIO_STATE_DIR: sharedTempFolder() },
   });
   const workflows = await CeleryWorkflows.open(connection, uid);

@@ -19,13 +19,11 @@ from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import is_shutting_down
 from ..consuming.running_tasks import snapshot_of
-from ..shared_with_operator import WITHDRAWN_KEY
+from ..shared_with_operator import KILL_MARK_PREFIX, WITHDRAWN_KEY
 from ..step_ids import is_of_workflow, is_step_id, replaced_step_of, step_of_client_id
 
 if TYPE_CHECKING:
     from ..eta_schedule.schedule import Schedule
-
-KILL_MARK_PREFIX = 'kill:'
 
 
 class Withdrawals:
