@@ -115,7 +115,9 @@ export const shapes: readonly Shape[] = [
     name: 'CommonJS that a task imports after `module.register`',
     files: {
       ...esm,
-      'tasks.ts': `import { register } from 'node:module'; register('./hook.js', import.meta.url);
+      // Node deprecates the task's own call, and its warning would race with the end of the run.
+      'tasks.ts': `import { register } from 'node:module'; process.noDeprecation = true;
+        register('./hook.js', import.meta.url);
         export const probe = async () => (await import('./old.cjs')).seven;`,
       'hook.js': 'export const load = (url, context, next) => next(url, context);',
       'old.cjs': `exports.seven = require('./three.cjs') + 4;`,
