@@ -132,7 +132,8 @@ def _note(batch: dict[Request, HeldEta], *, is_republished: bool) -> None:
     with contextlib.suppress(*REDIS_ERRORS):
         for request, held in batch.items():
             seconds = _seconds_until(request)
-            if seconds > 0:
+            # The next worker discards a revoked message, and its note would keep a pod for nothing.
+            if seconds > 0 and request.id not in state.revoked:
                 held.note(seconds, is_republished)
 
 
