@@ -1,4 +1,4 @@
-"""Stands in for PyTorch on CUDA, as far as the tests of this folder use it. They also run with the real one.
+"""Stands in for PyTorch on CUDA, as far as the tests of this folder use it.
 
 It opens a context of the stand-in driver, counts the memory of live tensors, keeps failing after a device-side assert,
 and waits for a kernel without returning to Python.
