@@ -96,7 +96,9 @@ test.each([
 });
 
 test('the form of a signal says how a value will be read, and malformed JSON can be corrected', async () => {
-  await lab.space.create('Workflow', 'tuning', { chain: [{ wait: 'rate' }, { task: 'same', args: [{ $float: 1 }] }] });
+  await lab.space.create('Workflow', 'tuning', {
+    chain: [{ wait: 'rate' }, { task: 'same', args: [{ $float: 1 }], immutable: true }],
+  });
   const page = await open('#/workflows/shop/tuning?step=spec.chain[1]');
   await page.getByRole('complementary').getByText('[1.0]').waitFor();
   await page.getByRole('button', { name: /^Send/ }).click();
