@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { runPython } from '../support/celery/celery.ts';
 import { redisFixture } from '../support/redis/fixture.ts';
-import { app, startGpuPod } from './gpu-pod.ts';
+import { startGpuPod } from './gpu-pod.ts';
 import { gpuMachine, isRealGpu } from './machine.ts';
 
 const redis = redisFixture();
+const client = new URL('../end-to-end/shop.py', import.meta.url).pathname;
 /** Longer than a task has to stop. */
 const SLOW_SECONDS = 36;
 
@@ -67,7 +68,7 @@ describe.concurrent('30 s after a cancel or its timeLimit', () => {
     await pod.workflows.start({ task: 'wait_in_c', args: [SLOW_SECONDS + 4, pod.uid] });
     await pod.untilNoted();
     const [, id] = /wait_in_c\[(.*?)\]/.exec(pod.worker.output()) ?? [];
-    await runPython({ ...(await gpuMachine()), app, connection }, `app.control.revoke('${id}', terminate=True)`);
+    await runPython({ ...(await gpuMachine()), app: client, connection }, `app.control.revoke('${id}', terminate=True)`);
     await expect.poll(() => pod.worker.output()).toContain('still runs 32 s after it was terminated');
     expect(await pod.replaced()).toBeUndefined();
   });

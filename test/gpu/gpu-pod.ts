@@ -7,7 +7,7 @@ import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts
 import { sharedTempFolder } from '../support/vitest/shared-temp-folder.ts';
 import { gpuMachine } from './machine.ts';
 
-export const app = new URL('faults.py', import.meta.url).pathname;
+const app = new URL('faults.py', import.meta.url).pathname;
 
 export async function startGpuPod(
   connection: TestConnection,
