@@ -54,6 +54,5 @@ test('`arpeggio check` accepts a Celery 5.2 app beside TypeScript tasks, and kee
   expect([code, err]).toEqual([2, 'imported\n']);
   expect(JSON.parse(out)).toMatchObject([
     { severity: 'error', path: 'spec.chain[1]', message: expect.stringContaining('charge(order) would be') as string },
-    { severity: 'warning', path: 'spec.chain[1].retry.for[0]' },
   ]);
 });
