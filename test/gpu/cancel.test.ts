@@ -68,7 +68,10 @@ describe.concurrent('30 s after a cancel or its timeLimit', () => {
     await pod.workflows.start({ task: 'wait_in_c', args: [SLOW_SECONDS + 4, pod.uid] });
     await pod.untilNoted();
     const [, id] = /wait_in_c\[(.*?)\]/.exec(pod.worker.output()) ?? [];
-    await runPython({ ...(await gpuMachine()), app: client, connection }, `app.control.revoke('${id}', terminate=True)`);
+    await runPython(
+      { ...(await gpuMachine()), app: client, connection },
+      `app.control.revoke('${id}', terminate=True)`,
+    );
     await expect.poll(() => pod.worker.output()).toContain('still runs 32 s after it was terminated');
     expect(await pod.replaced()).toBeUndefined();
   });
