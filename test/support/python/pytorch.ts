@@ -13,7 +13,8 @@ const STEP_TIMEOUT_MS = 10 * 60_000;
 
 /** PyPI's build of PyTorch for Linux brings gigabytes of CUDA libraries. */
 const FROM_CONDA = ['python=3.12', 'pip', 'pytorch-cpu=2.13.0'];
-const FROM_PYPI = ['celery[redis]==5.7.0', 'transformers==5.23.0'];
+// In a pod, the interpreter does not find the time zones of its own folder.
+const FROM_PYPI = ['celery[redis]==5.7.0', 'transformers==5.23.0', 'tzdata==2026.6'];
 
 const DOWNLOAD_MODEL = `
 import sys
