@@ -218,7 +218,7 @@ describe('the PyTorch example on real pods', () => {
     // The TaskQueue retries the item three times. Before those four runs, it may have been in a batch.
     await expect
       .poll(async () => (await plugin('why', 'pool/tickets')).stdout, patiently)
-      .toMatch(/replaced [4-8] times, .* because tasks.classify ended with a dead CUDA context/);
+      .toMatch(/replaced [45] times, .* because tasks.classify ended with a dead CUDA context/);
     expect(await readyPods()).toEqual(pods);
     await expectNoBadFinding(cluster, 'default');
   });
