@@ -3,7 +3,7 @@ const rule = (name, from, to, comment) => ({ name, severity: 'error', comment, f
 
 /** The folders of a large part, from the ground up. The files beside them stand on all of them. */
 const layers = {
-  'core/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'retention'],
+  'core/runs/workflow': ['state', 'evaluate', 'values', 'decide', 'publish', 'recovery', 'status', 'retention'],
   'operator/engine': [
     'memory',
     'ports',
@@ -41,7 +41,7 @@ module.exports = {
     ),
     rule(
       'core-takes-no-packages',
-      { path: '^core/', pathNot: '^core/((resources|expressions|connection)/|base/base64-bytes)' },
+      { path: '^core/', pathNot: '^core/((resources|connection)/|base/base64-bytes)' },
       { dependencyTypes: ['npm', 'npm-dev', 'npm-optional'] },
       'core has no packages.',
     ),
@@ -53,13 +53,14 @@ module.exports = {
     ),
     rule(
       'resources-take-only-zod',
-      { path: '^core/resources/' },
+      { path: '^core/resources/(?!expressions/)' },
       { dependencyTypes: ['npm', 'npm-dev'], pathNot: 'node_modules/zod' },
       'Schemas are zod and nothing else.',
     ),
+    rule('resources-know-no-run', { path: '^core/resources/' }, { path: '^core/runs/' }, 'Imports point down.'),
     rule(
       'expressions-take-only-cel',
-      { path: '^core/expressions/' },
+      { path: '^core/resources/expressions/' },
       { dependencyTypes: ['npm', 'npm-dev'], pathNot: 'node_modules/@marcbachmann/cel-js' },
       'Conditions are CEL, and nothing else.',
     ),

@@ -3,7 +3,7 @@ import { CommanderError, type Command as Parser } from 'commander';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { defined } from '#core/base/defined.ts';
-import type { SignalContent } from '#core/workflow/signals/signal-request.ts';
+import type { SignalContent } from '#core/runs/workflow/signals/signal-request.ts';
 import { Unusable } from './exit-code.ts';
 import { buildCliProgram } from './program.ts';
 import { version } from './version.ts';

@@ -2,7 +2,7 @@
 // flat and small, because the page may hold 10,000 of them. The page reads single objects, logs and dead letters from
 // the Kubernetes API instead, through the server and with the user's own token.
 
-import type { ObservedPool, ObservedQueue, ObservedRun } from '#core/why/why.ts';
+import type { ObservedPool, ObservedQueue, ObservedRun } from '#core/reports/why/why.ts';
 import type { RunDescription } from '#core/resources/workflow/run-title.ts';
 
 /** The signed-in user, and what they may see and change. */

@@ -1,13 +1,13 @@
 // Parses and validates the operator's configuration from the `ARPEGGIO_*` environment variables that the Helm chart
 // sets.
-import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
+import { attemptRetention } from '#core/tasks/attempts/aggregate/retention-limits.ts';
 import { defined } from '#core/base/defined.ts';
 import { validateIdentityLocation } from '#core/connection/identity-locations.ts';
 import { identitySourceOf, type IdentitySource } from '#core/connection/pod-identity.ts';
-import { traceRatioOf } from '#core/telemetry/trace.ts';
+import { traceRatioOf } from '#core/reports/telemetry/trace.ts';
 import { defaultPayloadLimits, type PayloadLimits } from '#core/base/payload-limits.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { defaultCacheLimits, type CacheLimits } from '#core/cache/cache-entry.ts';
+import { defaultCacheLimits, type CacheLimits } from '#core/tasks/cache/cache-entry.ts';
 import { limitedDuration } from '#core/resources/scalar-schemas.ts';
 import {
   ConfigError,

@@ -1,7 +1,7 @@
 // Renews the operator's heartbeat (`core/resources/operator-heartbeat.ts`) in each namespace in which it leads and that
 // has a TaskQueue. Nothing in the operator depends on it. It is not one of the background jobs, because the simulation
 // runs those and has no reader for it.
-import { historyHealthAnnotation, type HistoryHealth } from '#core/history/history-health.ts';
+import { historyHealthAnnotation, type HistoryHealth } from '#core/runs/history/history-health.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { heartbeatName } from '#core/resources/operator-heartbeat.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';

@@ -2,8 +2,8 @@
 // background jobs when leadership is won, and shuts all of them down when it is lost.
 import { forceGc } from '#io/process/force-gc.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
-import type { WorkerDrivenCounts } from '#core/telemetry/cluster-gauges.ts';
-import type { Tracing } from '#core/telemetry/trace.ts';
+import type { WorkerDrivenCounts } from '#core/reports/telemetry/cluster-gauges.ts';
+import type { Tracing } from '#core/reports/telemetry/trace.ts';
 import { ConnectionFindings } from './connections/connection-findings.ts';
 import { mayShareIn } from './connections/connection-claims.ts';
 import { ConnectionRegistry } from './connections/connection-registry.ts';

@@ -1,10 +1,10 @@
 // The operator's Prometheus endpoint. Gauges are computed from the watched objects at each scrape, and the series of
 // deleted objects are removed afterwards.
-import { setClusterGauges, type SetGauge } from '#core/telemetry/cluster-gauges.ts';
-import { initSeries, type InitSeries } from '#core/telemetry/initial-series.ts';
-import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
-import { setScheduleGauges } from '#core/telemetry/schedule-gauges.ts';
-import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
+import { setClusterGauges, type SetGauge } from '#core/reports/telemetry/cluster-gauges.ts';
+import { initSeries, type InitSeries } from '#core/reports/telemetry/initial-series.ts';
+import { setRedisGauges } from '#core/reports/telemetry/redis-gauges.ts';
+import { setScheduleGauges } from '#core/reports/telemetry/schedule-gauges.ts';
+import { setTroubleGauges } from '#core/reports/telemetry/trouble-gauges.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { PrometheusMetrics, SeriesLabels } from '#io/telemetry/prometheus.ts';
 import { openHttpServer, type RunningServer } from '#io/process/http-server.ts';

@@ -4,7 +4,7 @@ import { nearestWord } from '#core/base/nearest-word.ts';
 import { isClientHeader } from '#core/celery/headers/client-headers.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { isMapFailures, isMaxFailures } from '#core/resources/workflow/max-failures.ts';
-import { readRetry } from '#core/from-celery/options/retry-option.ts';
+import { readRetry } from '#core/runs/from-celery/options/retry-option.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
 import type { RunOutcome, Step } from './canvas-types.ts';
 

@@ -2,10 +2,10 @@
 import { arrayOf, objectOf } from '#core/base/json-span.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
-import { mapLimitNames } from '#core/from-celery/map-task.ts';
-import { stepTask } from '#core/from-celery/step-task.ts';
-import { cacheOption } from '#core/from-celery/options/cache-option.ts';
-import { retryOption } from '#core/from-celery/options/retry-option.ts';
+import { mapLimitNames } from '#core/runs/from-celery/map-task.ts';
+import { stepTask } from '#core/runs/from-celery/step-task.ts';
+import { cacheOption } from '#core/runs/from-celery/options/cache-option.ts';
+import { retryOption } from '#core/runs/from-celery/options/retry-option.ts';
 import { EncodeError, encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { lossOf } from '#worker/tasks/values/hidden-contents.ts';
 import type { CallOptions } from './call-options.ts';

@@ -6,7 +6,7 @@ import { defined } from '#core/base/defined.ts';
 import { parseKeepingNumbers } from '#core/base/python-json.ts';
 import { isClientHeader } from '#core/celery/headers/client-headers.ts';
 import { problemOfTextIn } from '#core/resources/workflow/unstorable-text.ts';
-import { traceHeadersOf, traceparentHeader } from '#core/telemetry/trace.ts';
+import { traceHeadersOf, traceparentHeader } from '#core/reports/telemetry/trace.ts';
 import { encodeValue } from '#worker/tasks/values/encode-value.ts';
 import { exportedFunctionsOf } from '#worker/tasks/exported-functions.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';

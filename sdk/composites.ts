@@ -1,6 +1,6 @@
 // The client's typed canvas primitives: `chain`, `group` and `chord` as in Celery, and `map`, which runs a canvas for
 // each item of a list.
-import { mapTask } from '#core/from-celery/map-task.ts';
+import { mapTask } from '#core/runs/from-celery/map-task.ts';
 import { isPlainObject } from '#worker/tasks/values/copy-value.ts';
 import { formatValue } from '#worker/tasks/option-values.ts';
 import { checkedGroup, checkedMap, type GroupOptions, type MapOptions } from './call-options.ts';

@@ -6,9 +6,9 @@ import { parseConnection, type Connection } from '#core/connection/connection.ts
 import { identitySourceOf, type IdentitySource } from '#core/connection/pod-identity.ts';
 import type { ObjectStoreAccount } from '#core/connection/value-address.ts';
 import { valueVolumePath } from '#core/connection/value-volume.ts';
-import { keepLogsModes, type KeepLogsMode } from '#core/logs/stored-log.ts';
+import { keepLogsModes, type KeepLogsMode } from '#core/tasks/logs/stored-log.ts';
 import type { FatalError } from '#core/resources/worker-pool/ejection.ts';
-import { traceRatioOf } from '#core/telemetry/trace.ts';
+import { traceRatioOf } from '#core/reports/telemetry/trace.ts';
 import type { ThreadLimits } from './runtime/runners/thread-slot.ts';
 import { readConnectionFiles } from './mounted-connection.ts';
 

@@ -1,6 +1,6 @@
 // The worker's HTTP endpoint for the kubelet's liveness and readiness probes.
 import { createServer, type IncomingMessage, type Server } from 'node:http';
-import { readinessHeader } from '#core/execution/readiness-header.ts';
+import { readinessHeader } from '#core/tasks/execution/readiness-header.ts';
 
 /**
  * Responds to `GET /healthz` with 200 as long as nothing blocks the event loop of this process. The readiness probe

@@ -1,7 +1,7 @@
 // Part of `arpeggio check`: warns about values that are altered on their way into a cluster, such as a null in a task's
 // arguments, which client-side `kubectl apply` drops.
 import { isFloat } from '#core/resources/templates/parameters.ts';
-import { parseTemplate } from '#core/resources/templates/parse-template.ts';
+import { parseTemplate } from '#core/runs/templates/parse-template.ts';
 import type { TemplateLookup } from '#core/resources/templates/template-lookup.ts';
 import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
 import { floatKey } from '#core/resources/workflow/marked-numbers.ts';

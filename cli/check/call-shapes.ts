@@ -1,11 +1,11 @@
 // Computes the shape of the call that a step makes: the number of positional arguments and the names of keyword
 // arguments. `arpeggio check --app` compares it with the signature of the Python function.
 import { elements, entries } from '#core/base/json-span.ts';
-import type { Argument, MapStep, TaskStep } from '#core/canvas/plan.ts';
-import { mapAt } from '#core/workflow/values/value.ts';
+import type { Argument, MapStep, TaskStep } from '#core/runs/canvas/plan.ts';
+import { mapAt } from '#core/runs/workflow/values/value.ts';
 import type { ManifestStep } from './manifest-steps.ts';
 
-/** What the engine prepends to the `args` of a step (`core/workflow/publish/call.ts`). */
+/** What the engine prepends to the `args` of a step (`core/runs/workflow/publish/call.ts`). */
 export type PrependedArgument =
   | 'Nothing'
   | 'Result'

@@ -1,9 +1,9 @@
 // The `arpeggio check` command: validates manifest files without a cluster, prints errors and warnings, and draws each
 // valid Workflow as a graph.
-import { pluralize } from '#core/why/why.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import type { CheckCommand } from '../parse-command.ts';
 import { exitCodes, type ExitCode } from '../exit-code.ts';
-import { graphOf, formatElementRow } from '#core/canvas/graph-element.ts';
+import { graphOf, formatElementRow } from '#core/runs/canvas/graph-element.ts';
 import { renderMermaid } from '../graph/mermaid.ts';
 import { treeRows } from '../graph/tree-rows.ts';
 import { hasErrors, sortFindings, type Finding } from '../manifest/finding.ts';

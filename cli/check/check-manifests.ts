@@ -2,11 +2,11 @@
 // its kind, and returns all errors and warnings together with the objects that are valid.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { fail, type Result } from '#core/base/result.ts';
-import { parseCondition } from '#core/expressions/condition.ts';
-import { pitfallsOf } from '#core/expressions/pitfalls.ts';
-import { parseRetryCondition } from '#core/expressions/retry-condition.ts';
+import { parseCondition } from '#core/resources/expressions/condition.ts';
+import { pitfallsOf } from '#core/resources/expressions/pitfalls.ts';
+import { parseRetryCondition } from '#core/resources/expressions/retry-condition.ts';
 import { apiGroup, apiVersion, resourceKinds, type ResourceKind } from '#core/resources/api-group.ts';
-import { parseOutline } from '#core/resources/templates/parse-outline.ts';
+import { parseOutline } from '#core/runs/templates/parse-outline.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { payloadKeys } from '#core/resources/validation/empty-keys.ts';
@@ -14,8 +14,8 @@ import { unknownField } from '#core/resources/validation/spec-walk.ts';
 import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { findRouteConflicts } from '#core/routing/route-conflicts.ts';
-import { problemsOfWindows } from '#core/scaling/scaling-windows.ts';
+import { findRouteConflicts } from '#core/queues/routing/route-conflicts.ts';
+import { problemsOfWindows } from '#core/pools/scaling/scaling-windows.ts';
 import { canvasOfSpec } from '#io/compression/packed-canvas.ts';
 import { sortFindings, findingOf, findingAt, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';

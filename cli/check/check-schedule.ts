@@ -2,10 +2,10 @@
 // run times.
 import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
-import { cronFields } from '#core/schedules/cron-expression.ts';
-import { validateSchedule, sampleTimes, withRunTimes } from '#core/schedules/validate-schedule.ts';
-import { timingText, zonedText } from '#core/schedules/time-text.ts';
-import { timesIn, type Timetable } from '#core/schedules/timetable.ts';
+import { cronFields } from '#core/runs/schedules/cron-expression.ts';
+import { validateSchedule, sampleTimes, withRunTimes } from '#core/runs/schedules/validate-schedule.ts';
+import { timingText, zonedText } from '#core/runs/schedules/time-text.ts';
+import { timesIn, type Timetable } from '#core/runs/schedules/timetable.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, titleOf, type Manifest } from '../manifest/manifest.ts';
 import { findNode } from '../manifest/yaml-node.ts';

@@ -2,7 +2,7 @@
 // the nearest name.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { graphOf, type GraphElement } from '#core/canvas/graph-element.ts';
+import { graphOf, type GraphElement } from '#core/runs/canvas/graph-element.ts';
 import { findingOf, type Finding, type Severity } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 

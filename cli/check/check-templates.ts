@@ -2,9 +2,9 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { SpecProblem } from '#core/resources/validation/spec-problem.ts';
-import { parseTemplate, type ParsedTemplate } from '#core/resources/templates/parse-template.ts';
-import { problemsOfSteps } from '#core/resources/templates/expand-steps.ts';
-import { problemsOfCall, resolveSpec, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { parseTemplate, type ParsedTemplate } from '#core/runs/templates/parse-template.ts';
+import { problemsOfSteps } from '#core/runs/templates/expand-steps.ts';
+import { problemsOfCall, resolveSpec, type TemplateCall } from '#core/runs/templates/resolve-template.ts';
 import { findTemplates, type TemplateLookup, type TemplateSource } from '#core/resources/templates/template-lookup.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { runnableSpec, templateNamesIn } from '#core/resources/templates/template-steps.ts';

@@ -1,6 +1,6 @@
 // Part of `arpeggio check`: reports deduplication rules (`unique` in a TaskQueue) that would have no effect, because
 // their task does not exist or is sent to another queue.
-import type { ReportedRoute } from '#core/from-celery/app/declared-options.ts';
+import type { ReportedRoute } from '#core/runs/from-celery/app/declared-options.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 import { formatTaskNames, nearestTask, type KnownTasks } from './check-tasks.ts';

@@ -1,6 +1,6 @@
 // Inspects a Celery app for `arpeggio check --app`. A Python subprocess imports the app, lists its tasks with their
 // routes, and reports which calls do not match the signature of their task. It runs no task.
-import type { ReportedRoute } from '#core/from-celery/app/declared-options.ts';
+import type { ReportedRoute } from '#core/runs/from-celery/app/declared-options.ts';
 import type { PythonTarget } from '../local/python/select-python.ts';
 import { PythonProgram } from '../local/python/python-program.ts';
 import type { CallShape } from './call-shapes.ts';

@@ -1,14 +1,14 @@
 // Lists every task step in the checked Workflows, WorkflowTemplates and CronWorkflows, with its position in the file.
 // `arpeggio check --app` compares these steps with a Celery app.
-import { planOf } from '#core/canvas/compile.ts';
-import { graphOf, numberedElements } from '#core/canvas/graph-element.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import type { Plan, TaskStep } from '#core/canvas/plan.ts';
-import { parameterKey } from '#core/resources/templates/fill-parameters.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { graphOf, numberedElements } from '#core/runs/canvas/graph-element.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import type { Plan, TaskStep } from '#core/runs/canvas/plan.ts';
+import { parameterKey } from '#core/runs/templates/fill-parameters.ts';
 import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { sampleTimes } from '#core/schedules/validate-schedule.ts';
-import { runSpecOf } from '#core/schedules/run-spec.ts';
+import { sampleTimes } from '#core/runs/schedules/validate-schedule.ts';
+import { runSpecOf } from '#core/runs/schedules/run-spec.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { findNode, parseFieldPath, type YamlNode } from '../manifest/yaml-node.ts';

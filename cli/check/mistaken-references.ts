@@ -2,10 +2,10 @@
 // `{{steps.day.outputs.result}}` or a misspelt `{$results: day}`. Arguments may be templates, shell commands or database
 // queries, so a pattern is either specific to a workflow engine, or names a step or a parameter of this object.
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { parameterKey } from '#core/resources/templates/fill-parameters.ts';
+import { parameterKey } from '#core/runs/templates/fill-parameters.ts';
 import { holdsUserData, payloadKeys } from '#core/resources/validation/empty-keys.ts';
 import { namedResultKey } from '#core/resources/workflow/named-result.ts';
-import { scheduleKey } from '#core/schedules/run-times.ts';
+import { scheduleKey } from '#core/runs/schedules/run-times.ts';
 import { findingOf, type Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 

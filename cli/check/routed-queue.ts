@@ -1,6 +1,6 @@
 import { largeValueThresholdOf } from '#core/resources/task-queue/large-values.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
-import type { RoutedQueue } from '#core/routing/route-table.ts';
+import type { RoutedQueue } from '#core/queues/routing/route-table.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 
 /** Extracts the routing settings from a TaskQueue manifest, with defaults applied. The manifest need not be valid. */

@@ -1,8 +1,8 @@
 // Part of `arpeggio check --app`: routes each step with the TaskQueues in the checked files. Warns if a step has no
 // queue, if no WorkerPool consumes its queue, or if the Celery app routes the task elsewhere.
 import { defined } from '#core/base/defined.ts';
-import type { ReportedRoute } from '#core/from-celery/app/declared-options.ts';
-import { buildRouteTable, fallbackQueueName, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
+import type { ReportedRoute } from '#core/runs/from-celery/app/declared-options.ts';
+import { buildRouteTable, fallbackQueueName, resolveQueue, type RouteTable } from '#core/queues/routing/route-table.ts';
 import type { Finding } from '../manifest/finding.ts';
 import { fieldsOf, type Manifest } from '../manifest/manifest.ts';
 import type { CheckResult } from './check-manifests.ts';

@@ -1,6 +1,6 @@
 // Renders the graph of a Workflow as a Mermaid flowchart, for `arpeggio check --graph mermaid`.
-import { parentsAmong } from '#core/canvas/depends-on.ts';
-import { formatElementRow, type GraphElement, type GraphRole } from '#core/canvas/graph-element.ts';
+import { parentsAmong } from '#core/runs/canvas/depends-on.ts';
+import { formatElementRow, type GraphElement, type GraphRole } from '#core/runs/canvas/graph-element.ts';
 
 /** The node ids at which arrows enter and leave a drawn element. */
 interface Endpoints {

@@ -1,6 +1,6 @@
 // Flattens the graph of a Workflow into the rows of a text tree with box-drawing characters. Long lists of children are
 // truncated.
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 
 /**
  * One row of a tree: its prefix of branch characters (`lead`), and either an element or the number of siblings omitted

@@ -2,7 +2,7 @@
 // commands that use them.
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, relative, resolve } from 'node:path';
-import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
+import { taskQueueName } from '#core/runs/from-celery/app/task-queue-name.ts';
 import { formatTaskNames } from '../check/check-tasks.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
 import { readTaskInfos, taskModulesIn } from '../local/task-modules.ts';

@@ -1,6 +1,6 @@
 // Creates the Kubernetes client of `kubectl arpeggio` from the user's kubeconfig and kubectl flags.
 import { isatty } from 'node:tty';
-import { noTelemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry } from '#core/reports/telemetry/telemetry.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import type { KubectlFlags } from '#io/kube/kubeconfig/choose-context.ts';
 import { loadKubeconfig, type Kubeconfig } from '#io/kube/kubeconfig/load-kubeconfig.ts';

@@ -1,13 +1,13 @@
 // Looks up and lists Arpeggio's objects for the commands of `kubectl arpeggio`. A run may be a Workflow or a CanvasRun
 // (a run without a Workflow object), and can be named by `@latest` or by its Celery task id.
 import { nearestWord } from '#core/base/nearest-word.ts';
-import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
+import { canvasRunListSelectors } from '#core/queues/contents/select-canvas-runs.ts';
 import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { stemOf } from '#core/resources/workflow/copy-of-run.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
-import type { WhyContext } from '#core/why/why.ts';
+import type { WhyContext } from '#core/reports/why/why.ts';
 import { listObjects } from '#io/kube/list.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { resources, type Resource } from '#io/kube/resource.ts';

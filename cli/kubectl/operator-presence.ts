@@ -6,7 +6,7 @@ import {
   type Heartbeat,
   type OperatorPresence,
 } from '#core/resources/operator-heartbeat.ts';
-import { doctorCommand } from '#core/why/suggested-commands.ts';
+import { doctorCommand } from '#core/reports/why/suggested-commands.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';

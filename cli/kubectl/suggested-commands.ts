@@ -1,7 +1,7 @@
 // Appends the user's cluster flags (`--context`, `--kubeconfig`, `--as` and so on) to the kubectl and helm commands
 // that `kubectl arpeggio` suggests, so that they target the same cluster. Tokens and passwords are left out.
-import { shellQuote } from '#core/why/suggested-commands.ts';
-import type { Why } from '#core/why/why.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
+import type { Why } from '#core/reports/why/why.ts';
 import type { Invocation } from './invocation.ts';
 import { kubectlFlagsIn } from './cluster-options.ts';
 

@@ -5,7 +5,7 @@ import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
 import { findTemplates } from '#core/resources/templates/template-lookup.ts';
 import { runnableSpec } from '#core/resources/templates/template-steps.ts';
-import { withRunTimes } from '#core/schedules/validate-schedule.ts';
+import { withRunTimes } from '#core/runs/schedules/validate-schedule.ts';
 import type { CheckResult, CheckedWorkflow } from '../check/check-manifests.ts';
 import type { CheckedSchedule } from '../check/check-schedule.ts';
 import { isUsedBy, lookupFor, templateCallOf, templateOf } from '../check/check-templates.ts';

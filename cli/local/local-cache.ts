@@ -3,7 +3,7 @@
 import { isUtf8 } from 'node:buffer';
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { errorText } from '#core/base/error-text.ts';
-import type { CacheEntry } from '#core/cache/cache-entry.ts';
+import type { CacheEntry } from '#core/tasks/cache/cache-entry.ts';
 import { Unusable } from '../exit-code.ts';
 
 /** The cached results that a local run leaves for later runs. */

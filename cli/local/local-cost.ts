@@ -1,5 +1,5 @@
-import { Charges } from '#core/cost/charges.ts';
-import { showRunCost, withCharges } from '#core/cost/run-cost.ts';
+import { Charges } from '#core/reports/cost/charges.ts';
+import { showRunCost, withCharges } from '#core/reports/cost/run-cost.ts';
 import type { StatusCost } from '#core/resources/workflow/cost.ts';
 import type { CallRunner } from '#worker/runtime/runners/call-runner.ts';
 import type { TaskModules } from './task-modules.ts';

@@ -2,7 +2,7 @@
 // run Workflows in one process, without Redis or a cluster.
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import { MemoryBroker } from '#io/brokers/memory/memory-broker.ts';
 import { MemoryChordCounter } from '#io/results/memory/memory-chord-counter.ts';

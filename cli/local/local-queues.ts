@@ -1,7 +1,7 @@
 // Routes the tasks of a local run to queues, by the same rules as in a cluster.
 import { defined } from '#core/base/defined.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
-import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/routing/route-table.ts';
+import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/queues/routing/route-table.ts';
 import type { Route, Router } from '#operator/engine/ports/route.ts';
 
 /** The queue for tasks that name no queue and match no route. */

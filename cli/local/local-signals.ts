@@ -3,13 +3,13 @@
 import { defined } from '#core/base/defined.ts';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
 import { parseSignal } from '#core/resources/queue-contents/signal.ts';
 import type { WaitingFor } from '#core/resources/workflow/workflow-status.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { decideSignal, type SignalReply } from '#core/workflow/signals/accept-signal.ts';
-import { localRequestOf, type SignalContent } from '#core/workflow/signals/signal-request.ts';
+import { decideSignal, type SignalReply } from '#core/runs/workflow/signals/accept-signal.ts';
+import { localRequestOf, type SignalContent } from '#core/runs/workflow/signals/signal-request.ts';
 import { Unusable } from '../exit-code.ts';
 import type { LocalRun } from './local-run.ts';
 

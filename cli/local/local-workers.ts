@@ -6,7 +6,7 @@ import { formatDuration } from '#core/base/format-duration.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { mappedTask } from '#core/celery/map-call.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { TaskReleases } from '#operator/engine/ports/run-ports.ts';
 import { decodeMessage } from '#worker/runtime/intake/decode-message.ts';
 import type { CallRunner, CallSupport } from '#worker/runtime/runners/call-runner.ts';

@@ -10,7 +10,7 @@ import { routeUncaughtErrors } from '#worker/tasks/uncaught.ts';
 import { systemClock } from '#io/system-clock.ts';
 import type { RunCommand } from '../parse-command.ts';
 import { exitCodes, Unusable, type ExitCode } from '../exit-code.ts';
-import { graphOf } from '#core/canvas/graph-element.ts';
+import { graphOf } from '#core/runs/canvas/graph-element.ts';
 import type { WorkerLog } from '#worker/runtime/worker-ports.ts';
 import { current } from '#worker/tasks/context.ts';
 import { withExactNumbers } from '../manifest/exact-numbers.ts';

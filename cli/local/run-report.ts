@@ -4,7 +4,7 @@ import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { describeFailedElement, describeStepFailure } from '#core/workflow/status/failure-text.ts';
+import { describeFailedElement, describeStepFailure } from '#core/runs/workflow/status/failure-text.ts';
 import { userFramesOf } from '#worker/tasks/errors/user-frames.ts';
 import { isTyped } from '#worker/tasks/values/typed-value.ts';
 import type { CheckedWorkflow } from '../check/check-manifests.ts';

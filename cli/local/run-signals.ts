@@ -2,8 +2,8 @@
 import { createInterface } from 'node:readline/promises';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { WaitingFor } from '#core/resources/workflow/workflow-status.ts';
-import { signalTitleOf } from '#core/why/runs/why-signal.ts';
-import type { SignalContent } from '#core/workflow/signals/signal-request.ts';
+import { signalTitleOf } from '#core/reports/why/runs/why-signal.ts';
+import type { SignalContent } from '#core/runs/workflow/signals/signal-request.ts';
 import type { RunDisplay } from '../show/run-display.ts';
 import type { Terminal } from '../show/terminal.ts';
 import type { LocalRun } from './local-run.ts';

@@ -2,9 +2,9 @@
 // zone of the schedule, so that the run can be executed locally.
 import { isoOf, msOf } from '#core/base/iso-date.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { runTimesOf, zonedRunTimes, type RunTimes } from '#core/schedules/run-times.ts';
-import { zonedText } from '#core/schedules/time-text.ts';
-import { timeBefore, type Timetable } from '#core/schedules/timetable.ts';
+import { runTimesOf, zonedRunTimes, type RunTimes } from '#core/runs/schedules/run-times.ts';
+import { zonedText } from '#core/runs/schedules/time-text.ts';
+import { timeBefore, type Timetable } from '#core/runs/schedules/timetable.ts';
 import { Unusable } from '../exit-code.ts';
 
 /** Selects one run of a CronWorkflow. */

@@ -3,9 +3,9 @@
 import { plainLine } from '#core/base/plain-text.ts';
 import { summariseProblems, type SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import { textOfValue, valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
-import { parseTemplate } from '#core/resources/templates/parse-template.ts';
+import { parseTemplate } from '#core/runs/templates/parse-template.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
-import { resolveSpec, valuesPath } from '#core/resources/templates/resolve-template.ts';
+import { resolveSpec, valuesPath } from '#core/runs/templates/resolve-template.ts';
 import type { TemplateLookup } from '#core/resources/templates/template-lookup.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';

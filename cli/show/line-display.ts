@@ -2,9 +2,9 @@
 // terminal.
 import { plainLine } from '#core/base/plain-text.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
-import type { GraphElement } from '#core/canvas/graph-element.ts';
-import { describePass } from '#core/workflow/status/describe-pass.ts';
-import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
+import { describePass } from '#core/runs/workflow/status/describe-pass.ts';
+import { describeCacheUse } from '#core/tasks/cache/describe-cache-use.ts';
 import { formatLogLine, type LogEntry } from './log-line.ts';
 import type { RunDisplay, RunSnapshot } from './run-display.ts';
 import { isEnded, markOf, type ShownState } from './shown-state.ts';

@@ -2,7 +2,7 @@
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { CacheFields } from '#core/cache/describe-cache-use.ts';
+import type { CacheFields } from '#core/tasks/cache/describe-cache-use.ts';
 
 /** The state of one element, as displayed to the user. */
 export interface ShownState extends CacheFields {

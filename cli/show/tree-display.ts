@@ -1,7 +1,7 @@
 // Shows the progress of a run on an interactive terminal, as a tree of its elements that is redrawn in place.
-import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
-import { describePass } from '#core/workflow/status/describe-pass.ts';
-import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
+import { formatElementRow, type GraphElement } from '#core/runs/canvas/graph-element.ts';
+import { describePass } from '#core/runs/workflow/status/describe-pass.ts';
+import { describeCacheUse } from '#core/tasks/cache/describe-cache-use.ts';
 import { fittingRows, type TreeRow } from '../graph/tree-rows.ts';
 import { LiveArea } from './live-area.ts';
 import { formatLogLine, type LogEntry } from './log-line.ts';

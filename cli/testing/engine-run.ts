@@ -2,7 +2,7 @@
 // clock from timer to timer, and waits after each for the engine and the tasks to become idle.
 import { decodeValue } from '#worker/tasks/values/typed-value.ts';
 import { encodeValue } from '#worker/tasks/values/encode-value.ts';
-import type { SignalContent } from '#core/workflow/signals/signal-request.ts';
+import type { SignalContent } from '#core/runs/workflow/signals/signal-request.ts';
 import type { LocalRun } from '../local/local-run.ts';
 import { answerDueSignals, testSignalOf } from '../local/local-signals.ts';
 import { msOf } from './virtual-sleep.ts';

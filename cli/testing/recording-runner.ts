@@ -1,7 +1,7 @@
 // The task runner of `arpeggio/testing`. It records every call for the test's assertions, and tracks whether any task
 // is busy, because virtual time may advance only while none is.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { InlineRunner } from '#worker/runtime/runners/inline-runner.ts';
 import type { CallRunner, CallSupport } from '#worker/runtime/runners/call-runner.ts';
 import type { CallArguments, TaskCall } from '#worker/tasks/calls/call.ts';

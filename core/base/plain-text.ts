@@ -33,3 +33,6 @@ export function plainJson(text: string): string {
 function unicodeEscape(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
+
+/** The placeholder in `args` of an abridged spec, for all arguments of a task. */
+export const notShown = '(not shown)';

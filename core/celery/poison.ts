@@ -1,6 +1,6 @@
 // Builds the error message and the dead letter for a poison message: a task that repeatedly killed the workers that ran
 // it.
-import type { DeathCause } from '../deaths/death-cause.ts';
+import type { DeathCause } from '#core/pools/death-cause.ts';
 
 /** How many workers a task has killed, and why they died. */
 export interface PoisonDetails {

@@ -11,7 +11,7 @@ const maxListLength = 1000;
 
 const optionalName = (description: string) => z.string().max(maxNameLength).exactOptional().describe(description);
 
-/** `core/why/status-causes.ts` lists the causes, with their fields. */
+/** `core/reports/why/status-causes.ts` lists the causes, with their fields. */
 const causeSchema = z.strictObject({
   reason: z.string().max(maxNameLength).describe('The cause, as one CamelCase word.'),
   pod: optionalName('A pod.'),

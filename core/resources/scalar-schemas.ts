@@ -65,7 +65,7 @@ export function maxHoursRule(field: string, hours: number) {
 
 /**
  * The longest duration that a spec may contain. The clock of a run, a 32-bit count of ticks, has a greater range
- * (`core/workflow/state/slots.ts`).
+ * (`core/runs/workflow/state/slots.ts`).
  */
 const maxDurationMs = 365 * 24 * 3_600_000;
 

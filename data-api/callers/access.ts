@@ -1,7 +1,7 @@
 // Authorization for the data API: asks the Kubernetes API server whether RBAC allows the caller a request, so that
 // users see only what their own rights permit.
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isAllowed } from '#io/kube/reviews.ts';

@@ -2,7 +2,7 @@
 // counted in the broker on request. Deleting a Backlog purges the queue, and a patch prepares it for
 // the uninstall (`leave-queue.ts`).
 import { defined } from '#core/base/defined.ts';
-import { isSelected } from '#core/queue-contents/selector.ts';
+import { isSelected } from '#core/queues/contents/selector.ts';
 import {
   backlogColumns,
   showBacklog,
@@ -10,13 +10,13 @@ import {
   strayLabel,
   strayQueuesNamedBy,
   type Backlog,
-} from '#core/queue-contents/show-backlog.ts';
-import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
-import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+} from '#core/queues/contents/show-backlog.ts';
+import { busiestKeys } from '#core/queues/contents/waiting/busiest-keys.ts';
+import { isKeyed } from '#core/queues/contents/waiting/expected-wait.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { backlogSchema, type BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { reportedOutageOf } from '#core/why/queues/unavailable-queue.ts';
+import { reportedOutageOf } from '#core/reports/why/queues/unavailable-queue.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { ParkedCount } from '#io/brokers/queue-contents.ts';

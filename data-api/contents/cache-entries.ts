@@ -1,7 +1,7 @@
 // Serves the CacheEntry resource of the data API (`kubectl get cacheentries`): the cached results of tasks with
 // `cache`, read from the Redis of each connection. Deleting an entry invalidates it.
-import { cacheEntryColumns, toCacheEntryObject, type CacheEntryObject } from '#core/cache/cache-entry-object.ts';
-import { isSelected } from '#core/queue-contents/selector.ts';
+import { cacheEntryColumns, toCacheEntryObject, type CacheEntryObject } from '#core/tasks/cache/cache-entry-object.ts';
+import { isSelected } from '#core/queues/contents/selector.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { cacheEntrySchema } from '#core/resources/queue-contents/cache-entry.ts';
 import type { RedisCacheStore } from '#io/cache/redis/redis-cache-store.ts';

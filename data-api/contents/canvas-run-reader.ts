@@ -3,10 +3,10 @@
 // the engine drives. A run only ever moves from the records to the engine's store, so the records are always read
 // first.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { withSchedule } from '#core/worker-driven-runs/recorded-state.ts';
-import type { RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import { statusOfStored } from '#core/worker-driven-runs/stored-status.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { withSchedule } from '#core/runs/worker-driven/recorded-state.ts';
+import type { RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import { statusOfStored } from '#core/runs/worker-driven/stored-status.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
 import { titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { CanvasRunReader } from '#io/canvas-runs/canvas-run-store.ts';
 import { oldestFirst, type CanvasRunRequest } from '#io/canvas-runs/run-queries.ts';

@@ -1,23 +1,23 @@
 // Serves the CanvasRun resource of the data API (`kubectl get canvasruns`): the runs of sent canvases that have no
 // Workflow object and exist only in Redis. A patch asks the operator to cancel or retry one, or to create its Workflow.
 import { errorText } from '#core/base/error-text.ts';
-import { uidOfPatch, actionOfPatch } from '#core/queue-contents/canvas-run-patch.ts';
+import { uidOfPatch, actionOfPatch } from '#core/queues/contents/canvas-run-patch.ts';
 import {
   canvasRunSelectionOf,
   canvasRunListNames,
   type CanvasRunSelection,
   type CanvasRunListName,
-} from '#core/queue-contents/select-canvas-runs.ts';
+} from '#core/queues/contents/select-canvas-runs.ts';
 import {
   abridgeCanvasRun,
   canvasRunColumns,
   showCanvasRun,
   type CanvasRun,
-} from '#core/queue-contents/show-canvas-run.ts';
+} from '#core/queues/contents/show-canvas-run.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { canvasRunSchema } from '#core/resources/queue-contents/canvas-run.ts';
-import { withQueueBlockers } from '#core/why/runs/worker-driven-blockers.ts';
+import { withQueueBlockers } from '#core/reports/why/runs/worker-driven-blockers.ts';
 import { canvasRunsWithCosts } from '#io/cost/with-costs.ts';
 import type { RunListQuery } from '#io/canvas-runs/run-queries.ts';
 import { withMutableSpecOnly } from '#io/canvas-runs/canvas-run-codec.ts';

@@ -1,8 +1,8 @@
 // Paginates the dead letters of TaskQueues for the data API, queue by queue, and applies the request's selectors. The
 // continue token names the last entry, so a list can be resumed even if entries were removed in between.
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
-import type { ListEntry } from '#core/queue-contents/list-entry.ts';
-import { isSelected, type Requirement } from '#core/queue-contents/selector.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
+import type { ListEntry } from '#core/queues/contents/list-entry.ts';
+import { isSelected, type Requirement } from '#core/queues/contents/selector.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';

@@ -7,7 +7,7 @@ import {
   showDeadLetter,
   type DeadLetter,
   type FoundDeadLetter,
-} from '#core/queue-contents/show-dead-letter.ts';
+} from '#core/queues/contents/show-dead-letter.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { deadLetterSchema } from '#core/resources/queue-contents/dead-letter.ts';
 import { ApiFailure } from '../serving/api-failure.ts';

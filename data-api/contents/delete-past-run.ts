@@ -1,6 +1,6 @@
 // Deletes a run from the history, for `kubectl delete pastworkflow`.
 import { errorText } from '#core/base/error-text.ts';
-import { parsePastWorkflowName, pastWorkflowName } from '#core/queue-contents/show-past-workflow.ts';
+import { parsePastWorkflowName, pastWorkflowName } from '#core/queues/contents/show-past-workflow.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { historyLocationsOf, type HistoryDeps } from './history-stores.ts';
 import { pastRuns, type PastRun } from './past-runs.ts';

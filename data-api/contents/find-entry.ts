@@ -1,6 +1,6 @@
 // Resolves the name of a DeadLetter or QueuedTask, `<queue>-<digest>`, to its open queue and its list entry, for
 // requests that get, delete or patch a single object.
-import { parseEntryName } from '#core/queue-contents/entry-name.ts';
+import { parseEntryName } from '#core/queues/contents/entry-name.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { RemovableEntry } from '#io/brokers/queue-contents.ts';
 import { ApiFailure } from '../serving/api-failure.ts';

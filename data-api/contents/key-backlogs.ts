@@ -1,7 +1,7 @@
 // Serves the KeyBacklog resource of the data API (`kubectl get keybacklogs`): the backlog of a keyed queue (a TaskQueue
 // with `perKey` or `unique`), with the values of its busiest keys.
-import { keyBacklogColumns, type KeyBacklog } from '#core/queue-contents/show-backlog.ts';
-import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { keyBacklogColumns, type KeyBacklog } from '#core/queues/contents/show-backlog.ts';
+import { isKeyed } from '#core/queues/contents/waiting/expected-wait.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { keyBacklogSchema } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';

@@ -3,7 +3,7 @@
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { CLIENT_CACHE_MS } from '#core/from-celery/leaving.ts';
+import { CLIENT_CACHE_MS } from '#core/runs/from-celery/leaving.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';

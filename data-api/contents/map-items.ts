@@ -3,11 +3,11 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { TextsLeft } from '#core/workflow/state/unfetched-texts.ts';
-import { itemsWithoutValues, itemsWithValues } from '#core/workflow/status/member-items.ts';
-import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
-import { isUnavailable } from '#core/workflow/values/value-failure.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { TextsLeft } from '#core/runs/workflow/state/unfetched-texts.ts';
+import { itemsWithoutValues, itemsWithValues } from '#core/runs/workflow/status/member-items.ts';
+import type { TaskSlot } from '#core/runs/workflow/status/step-rows.ts';
+import { isUnavailable } from '#core/runs/workflow/values/value-failure.ts';
 
 /** The limits for one page on what is read and what is shown. Beyond them, items are shown without their values. */
 const maxReadLength = limits.listBytes;

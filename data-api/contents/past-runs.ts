@@ -1,8 +1,8 @@
 // Reads the history of ended runs for the data API. It merges the sorted lists of all history stores, in Redis and
 // PostgreSQL, into one stream without duplicates, latest first.
 import { errorText } from '#core/base/error-text.ts';
-import type { PastDetails } from '#core/history/past-run.ts';
-import { parsePastWorkflowName, showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import type { PastDetails } from '#core/runs/history/past-run.ts';
+import { parsePastWorkflowName, showPastWorkflow } from '#core/queues/contents/show-past-workflow.ts';
 import { latestFirst, type PastRunKey, type RunHint, type StoredSummary } from '#io/history/history-store.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import { historyLocationsOf, type HistoryDeps, type NamespaceHistoryStore } from './history-stores.ts';

@@ -1,7 +1,7 @@
 // Serves the PastWorkflow resource of the data API (`kubectl get pastworkflows`): the history of ended runs, latest
 // first, including those whose Workflow has been deleted.
-import { pastSelectionOf } from '#core/queue-contents/select-past-workflows.ts';
-import { pastWorkflowColumns, showPastWorkflow, type PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import { pastSelectionOf } from '#core/queues/contents/select-past-workflows.ts';
+import { pastWorkflowColumns, showPastWorkflow, type PastWorkflow } from '#core/queues/contents/show-past-workflow.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { pastWorkflowSchema } from '#core/resources/queue-contents/past-workflow.ts';
 import type { PastRunKey } from '#io/history/history-store.ts';

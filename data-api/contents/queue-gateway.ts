@@ -4,7 +4,7 @@ import { errorText } from '#core/base/error-text.ts';
 import type { Log } from '#core/base/log.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { defaultConnectionName, type TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { reportedOutageOf } from '#core/why/queues/unavailable-queue.ts';
+import { reportedOutageOf } from '#core/reports/why/queues/unavailable-queue.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { QueueContents } from '#io/brokers/queue-contents.ts';
 import type { KubeClient } from '#io/kube/client.ts';

@@ -1,10 +1,10 @@
 // Adds to the ended tasks of a run when and in which pod they started, and how long they ran. A run's state stores only
 // one time per task, so these come from the recorded attempts, as far back as those are retained. Also adds the
 // images of their steps, which are stored with the run's cost.
-import { hasFailedWithoutRunning } from '#core/attempts/show/show-attempt.ts';
+import { hasFailedWithoutRunning } from '#core/tasks/attempts/show/show-attempt.ts';
 import { defined } from '#core/base/defined.ts';
-import type { WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
-import { imagesOfStep } from '#core/releases/run-images.ts';
+import type { WorkflowTask } from '#core/queues/contents/show-workflow-task.ts';
+import { imagesOfStep } from '#core/pools/releases/run-images.ts';
 import { latestAttempts } from '#io/attempts/find-attempts.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import type { KubeClient } from '#io/kube/client.ts';

@@ -1,7 +1,7 @@
 // Removes the arguments, headers and results of sent canvases from CanvasRuns and PastWorkflows, for callers that may
 // not read them. Redis and PostgreSQL store both in plain text.
-import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
-import type { PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import type { CanvasRun } from '#core/queues/contents/show-canvas-run.ts';
+import type { PastWorkflow } from '#core/queues/contents/show-past-workflow.ts';
 import { fieldsOf } from '#core/base/json-fields.ts';
 import { splitAnnotations, splitResult } from '#core/resources/sealing/redact.ts';
 import { confidentialPartOf, isConfidentialPastRun } from '#core/resources/sealing/sealed-run.ts';

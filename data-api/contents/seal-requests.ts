@@ -3,12 +3,12 @@
 import { randomInt } from 'node:crypto';
 import { fieldsOf, stringOf } from '#core/base/json-fields.ts';
 import { parseJson } from '#core/base/json-text.ts';
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { sealRequestSchema } from '#core/resources/queue-contents/unsealed-workflow.ts';
 import { isSealed } from '#core/resources/sealing/sealed-run.ts';
-import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
+import { resolveSpec } from '#core/runs/templates/resolve-template.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';

@@ -1,8 +1,8 @@
 // The interface that each resource of the data API implements, such as DeadLetters or WorkflowTasks: its names, verbs,
 // schema and columns, and its list, get, create, delete and patch operations.
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
-import type { Requirement } from '#core/queue-contents/selector.ts';
-import type { Column } from '#core/queue-contents/table.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
+import type { Requirement } from '#core/queues/contents/selector.ts';
+import type { Column } from '#core/queues/contents/table.ts';
 import type { OpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import type { Verb } from '../serving/api-path.ts';

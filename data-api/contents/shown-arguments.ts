@@ -1,6 +1,6 @@
 // How much of a task's arguments the data API shows: a short prefix in lists, and more, decompressed if necessary, for
 // a single object.
-import type { ArgumentDisplayOptions } from '#core/queue-contents/message-facts.ts';
+import type { ArgumentDisplayOptions } from '#core/queues/contents/message-facts.ts';
 import { decompressedText } from '#io/compression/decompress.ts';
 
 /** For lists. Compressed arguments are not shown, because decompressing them would cost too much. */

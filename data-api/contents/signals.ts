@@ -2,7 +2,7 @@
 // The sender is the user whom the Kubernetes API server has authenticated, never a field of the request.
 import { setTimeout as pause } from 'node:timers/promises';
 import { entries } from '#core/base/json-span.ts';
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type SignalReceipt,
 } from '#core/resources/queue-contents/signal.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import type { SignalReply } from '#core/workflow/signals/accept-signal.ts';
+import type { SignalReply } from '#core/runs/workflow/signals/accept-signal.ts';
 import type { Caller } from '#io/kube/caller.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import type { SealKeys } from '#io/sealing/seal-keys.ts';

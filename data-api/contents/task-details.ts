@@ -1,12 +1,12 @@
 // Completes the WorkflowTasks of the data API with what a run's stored state does not contain: each task's queue,
 // worker, error, failed items and result. It reads more for a single task than for a page.
 import { decodeResultMeta, type StoredResult } from '#core/celery/results/result-meta.ts';
-import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
+import { showWorkflowTask, type WorkflowTask } from '#core/queues/contents/show-workflow-task.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
-import { buildRouteTable, resolveQueue, type RouteTable } from '#core/routing/route-table.ts';
-import { workerOf } from '#core/workflow/decide/observe-result.ts';
-import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
-import { taskStatusFieldsOf, type TaskSlot } from '#core/workflow/status/step-rows.ts';
+import { buildRouteTable, resolveQueue, type RouteTable } from '#core/queues/routing/route-table.ts';
+import { workerOf } from '#core/runs/workflow/decide/observe-result.ts';
+import { hasEnded, slotStateAt } from '#core/runs/workflow/state/slots.ts';
+import { taskStatusFieldsOf, type TaskSlot } from '#core/runs/workflow/status/step-rows.ts';
 import { readStoredResults } from '#io/results/redis/browse-results.ts';
 import { readTexts } from '#io/runs/redis/read-slots.ts';
 import { routedQueueOf } from '#operator/observed/task-queues.ts';

@@ -3,13 +3,13 @@
 import { chunksOf } from '#core/base/chunks.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { isSelected } from '#core/queue-contents/selector.ts';
+import { isSelected } from '#core/queues/contents/selector.ts';
 import {
   showTaskResult,
   taskResultColumns,
   type RawResult,
   type TaskResult,
-} from '#core/queue-contents/show-task-result.ts';
+} from '#core/queues/contents/show-task-result.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskResultSchema } from '#core/resources/queue-contents/task-result.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';

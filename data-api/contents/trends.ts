@@ -1,13 +1,13 @@
 // Serves the QueueTrend and PoolTrend resources of the data API (`kubectl get queuetrend NAME`): the per-minute metrics
 // of a TaskQueue or a WorkerPool for the last day, read from Redis.
-import { showTrend, trendColumns, type Trend } from '#core/queue-contents/show-trend.ts';
+import { showTrend, trendColumns, type Trend } from '#core/queues/contents/show-trend.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
 import { poolTrendSchema, queueTrendSchema } from '#core/resources/queue-contents/trend.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { poolMeasures, queueMeasures, type Measure, type Sample } from '#core/trends/measures.ts';
-import { minuteMs } from '#core/trends/trend-codec.ts';
+import { poolMeasures, queueMeasures, type Measure, type Sample } from '#core/reports/trend-measures.ts';
+import { minuteMs } from '#core/reports/trend-codec.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';

@@ -1,6 +1,6 @@
 // Serves the UnsealedWorkflow resource of the data API (`kubectl get unsealedworkflow NAME`): the arguments, headers
 // and result of a run that an app sent, which its Workflow holds only in sealed form.
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { unsealedWorkflowSchema } from '#core/resources/queue-contents/unsealed-workflow.ts';

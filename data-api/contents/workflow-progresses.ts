@@ -1,15 +1,15 @@
 // Serves the WorkflowProgress resource of the data API (`kubectl get workflowprogress NAME`): the current task counts
 // of one run, read directly from Redis and therefore fresher than the Workflow's status.
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
-import type { Column } from '#core/queue-contents/table.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
+import type { Column } from '#core/queues/contents/table.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import {
   workflowProgressSchema,
   type WorkflowProgressFields,
 } from '#core/resources/queue-contents/workflow-progress.ts';
-import { stepRowsOf } from '#core/workflow/status/step-rows.ts';
-import { countTasks } from '#core/workflow/status/summary.ts';
+import { stepRowsOf } from '#core/runs/workflow/status/step-rows.ts';
+import { countTasks } from '#core/runs/workflow/status/summary.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
 import type { QueueGateway } from './queue-gateway.ts';
 import type { RunGateway } from './run-gateway.ts';

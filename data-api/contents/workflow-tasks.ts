@@ -1,15 +1,15 @@
 // Serves the WorkflowTask resource of the data API (`kubectl get workflowtasks`): one object for each task of a run,
 // built on request from the run's state in Redis, and paginated across runs.
 import { chunksOf } from '#core/base/chunks.ts';
-import { findTasks, type TaskCursor } from '#core/queue-contents/find-tasks.ts';
-import type { Requirement } from '#core/queue-contents/selector.ts';
-import { workflowTaskColumns, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
-import { parseWorkflowTaskName, taskPathName } from '#core/queue-contents/workflow-task-name.ts';
+import { findTasks, type TaskCursor } from '#core/queues/contents/find-tasks.ts';
+import type { Requirement } from '#core/queues/contents/selector.ts';
+import { workflowTaskColumns, type WorkflowTask } from '#core/queues/contents/show-workflow-task.ts';
+import { parseWorkflowTaskName, taskPathName } from '#core/queues/contents/workflow-task-name.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { workflowTaskSchema } from '#core/resources/queue-contents/workflow-task.ts';
-import { memberOf } from '#core/workflow/state/map-instance.ts';
-import { slotOf } from '#core/workflow/state/layout.ts';
-import type { TaskSlot } from '#core/workflow/status/step-rows.ts';
+import { memberOf } from '#core/runs/workflow/state/map-instance.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
+import type { TaskSlot } from '#core/runs/workflow/status/step-rows.ts';
 import { ApiFailure, type FailureReason } from '../serving/api-failure.ts';
 import { decodeToken, encodeToken, invalidToken } from '../serving/continue-token.ts';
 import type { ListedWorkflows } from './listed-workflows.ts';

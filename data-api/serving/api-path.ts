@@ -1,6 +1,6 @@
 // Parses the method and URL of a request to the data API into the verb, resource, namespace and name that Kubernetes
 // RBAC uses, for authorization and routing.
-import { unescapeName } from '#core/queue-contents/escape-name.ts';
+import { unescapeName } from '#core/queues/contents/escape-name.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 
 /** The verbs of Kubernetes' RBAC. */

@@ -1,8 +1,8 @@
 // The data API's generic handler for get, list, create, delete and patch requests. It calls the matching `ServedResource`, and
 // formats the response by Kubernetes conventions: as an object, a list, a `Table` or a `Status`.
-import { sanitizeObject } from '#core/queue-contents/sanitize-object.ts';
-import { parseSelector, type Requirement } from '#core/queue-contents/selector.ts';
-import { tableOf } from '#core/queue-contents/table.ts';
+import { sanitizeObject } from '#core/queues/contents/sanitize-object.ts';
+import { parseSelector, type Requirement } from '#core/queues/contents/selector.ts';
+import { tableOf } from '#core/queues/contents/table.ts';
 import { dataApiGroup, dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';
 import { ApiFailure } from './api-failure.ts';

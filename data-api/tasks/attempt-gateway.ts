@@ -1,7 +1,7 @@
 // The data API's access to recorded task attempts and their statistics, which are stored in the Redis of each
 // connection that a namespace's TaskQueues use. It adds warnings if the data has gaps or is stale.
-import { recordWarnings, type RecordState } from '#core/attempts/show/record-warnings.ts';
-import { taskSelectionOf, type TaskSelection } from '#core/attempts/show/task-selection.ts';
+import { recordWarnings, type RecordState } from '#core/tasks/attempts/show/record-warnings.ts';
+import { taskSelectionOf, type TaskSelection } from '#core/tasks/attempts/show/task-selection.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { KubeClient } from '#io/kube/client.ts';

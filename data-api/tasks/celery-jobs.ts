@@ -1,15 +1,15 @@
 // Serves the CeleryJob resource of the data API: `kubectl get celeryjob ID` shows the native canvas that has a task or a
 // group with this id, from the task history, the messages that still wait, and stored results.
-import { recordsOfJob, type JobRecord } from '#core/attempts/jobs/job-records.ts';
-import { showJob, type CeleryJob } from '#core/attempts/jobs/show-job.ts';
+import { recordsOfJob, type JobRecord } from '#core/tasks/attempts/jobs/job-records.ts';
+import { showJob, type CeleryJob } from '#core/tasks/attempts/jobs/show-job.ts';
 import {
   idsWithoutOutcome,
   storedOutcomeLimits,
   storedOutcomeOf,
   type StoredOutcome,
-} from '#core/attempts/jobs/stored-outcomes.ts';
-import { recordWarnings } from '#core/attempts/show/record-warnings.ts';
-import type { Column } from '#core/queue-contents/table.ts';
+} from '#core/tasks/attempts/jobs/stored-outcomes.ts';
+import { recordWarnings } from '#core/tasks/attempts/show/record-warnings.ts';
+import type { Column } from '#core/queues/contents/table.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { celeryJobSchema } from '#core/resources/queue-contents/celery-job.ts';
 import { readJobRecords, type StoredJobRecords } from '#io/attempts/read-job-records.ts';

@@ -1,8 +1,8 @@
 // Serves the PoolCost resource of the data API (`kubectl get poolcosts`): the time of worker slots and GPUs of each
 // pool in a period, divided by what it was used for. It sums the daily totals in Redis.
-import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
-import { costLimits, dayMs, dayOf } from '#core/cost/cost-limits.ts';
-import { poolCostColumns, showPoolCost, type PoolCost } from '#core/cost/show-pool-cost.ts';
+import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/reports/cost/charges.ts';
+import { costLimits, dayMs, dayOf } from '#core/reports/cost/cost-limits.ts';
+import { poolCostColumns, showPoolCost, type PoolCost } from '#core/reports/cost/show-pool-cost.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { poolCostSchema } from '#core/resources/queue-contents/pool-cost.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';

@@ -2,13 +2,13 @@
 // Client ids have no index, which would cost every step a write, so the lookup tries the places that mention them.
 import { chunksOf } from '#core/base/chunks.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { taskObject } from '#core/attempts/show/task-object.ts';
-import { runIdOfSummary } from '#core/history/past-run.ts';
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
-import { pastWorkflowName } from '#core/queue-contents/show-past-workflow.ts';
+import { taskObject } from '#core/tasks/attempts/show/task-object.ts';
+import { runIdOfSummary } from '#core/runs/history/past-run.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
+import { pastWorkflowName } from '#core/queues/contents/show-past-workflow.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { runLookupSchema, type RunLookupFields } from '#core/resources/queue-contents/run-lookup.ts';
-import { forEachClientId } from '#core/workflow/publish/client-id.ts';
+import { forEachClientId } from '#core/runs/workflow/publish/client-id.ts';
 import type { CanvasRunGateway } from '../contents/canvas-run-gateway.ts';
 import { CanvasRuns } from '../contents/canvas-runs.ts';
 import type { HistoryDeps } from '../contents/history-stores.ts';

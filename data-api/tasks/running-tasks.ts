@@ -1,12 +1,12 @@
 // Serves the RunningTask resource of the data API: `kubectl get runningtask ID` shows the arguments of a running task,
 // and deleting it revokes the task.
-import { attemptName, type BegunAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
-import { taskObject } from '#core/attempts/show/task-object.ts';
+import { attemptName, type BegunAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import type { TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import { taskObject } from '#core/tasks/attempts/show/task-object.ts';
 import { defined } from '#core/base/defined.ts';
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
-import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
-import type { Column } from '#core/queue-contents/table.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
+import { messageFactsOf } from '#core/queues/contents/message-facts.ts';
+import type { Column } from '#core/queues/contents/table.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { runningTaskSchema, type RunningTaskFields } from '#core/resources/queue-contents/running-task.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';

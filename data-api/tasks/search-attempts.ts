@@ -1,16 +1,16 @@
 // Searches one Redis for the running and ended task attempts that match a list request of the data API. Ended attempts
 // come from ring buffers, and a warning says when those no longer cover the requested period.
-import { attemptName, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { formatTimeToSecond } from '#core/attempts/show/record-warnings.ts';
+import { attemptName, type EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { formatTimeToSecond } from '#core/tasks/attempts/show/record-warnings.ts';
 import {
   endTimeOfSortKey,
   attemptSortKeyOf,
   showEndedAttempt,
   showRunningAttempt,
   type TaskAttempt,
-} from '#core/attempts/show/show-attempt.ts';
-import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
-import { unknownCause } from '#core/deaths/death-cause.ts';
+} from '#core/tasks/attempts/show/show-attempt.ts';
+import type { TaskSelection } from '#core/tasks/attempts/show/task-selection.ts';
+import { unknownCause } from '#core/pools/death-cause.ts';
 import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
 import { searchTaskSamples, searchRing, type AttemptRing, type AttemptSearch } from '#io/attempts/find-attempts.ts';
 import { metadataFieldsOf, type RecordLocation } from './attempt-gateway.ts';

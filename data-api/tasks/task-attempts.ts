@@ -6,7 +6,7 @@ import {
   latestAttemptsOf,
   runIdOfAttempt,
   type EndedAttempt,
-} from '#core/attempts/aggregate/recorded-attempt.ts';
+} from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
 import {
   attemptSortKeyOf,
   showEndedAttempt,
@@ -14,7 +14,7 @@ import {
   showScheduledAttempt,
   taskAttemptColumns,
   type TaskAttempt,
-} from '#core/attempts/show/show-attempt.ts';
+} from '#core/tasks/attempts/show/show-attempt.ts';
 import { defined } from '#core/base/defined.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';

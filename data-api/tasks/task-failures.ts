@@ -1,6 +1,6 @@
 // Serves the TaskFailure resource of the data API (`kubectl get taskfailures`): failed task attempts, grouped by task
 // name and error, with the most recently seen group first.
-import { showFailure, taskFailureColumns, type TaskFailure } from '#core/attempts/show/show-failure.ts';
+import { showFailure, taskFailureColumns, type TaskFailure } from '#core/tasks/attempts/show/show-failure.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskFailureSchema } from '#core/resources/queue-contents/task-failure.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';

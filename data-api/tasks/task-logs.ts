@@ -1,9 +1,9 @@
 // Serves the TaskLog resource of the data API (`kubectl get tasklogs`): the tail of each attempt's log, which workers
 // store in Redis so that it outlives their pods. Callers also need the right to read pod logs.
-import type { TaskSelection } from '#core/attempts/show/task-selection.ts';
-import { rangeOfRun, rangesOfStep, type IdRange } from '#core/logs/id-ranges.ts';
-import { logLimits } from '#core/logs/stored-log.ts';
-import { toTaskLogObject, taskLogColumns, type TaskLog } from '#core/logs/task-log-object.ts';
+import type { TaskSelection } from '#core/tasks/attempts/show/task-selection.ts';
+import { rangeOfRun, rangesOfStep, type IdRange } from '#core/tasks/logs/id-ranges.ts';
+import { logLimits } from '#core/tasks/logs/stored-log.ts';
+import { toTaskLogObject, taskLogColumns, type TaskLog } from '#core/tasks/logs/task-log-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskLogSchema } from '#core/resources/queue-contents/task-log.ts';
 import type { KubeClient } from '#io/kube/client.ts';

@@ -1,18 +1,18 @@
 // Serves the TaskSummary resource of the data API (`kubectl get tasksummaries`): the statistics of each task name in a
 // period, summed from the time buckets in Redis.
-import { attemptRetention, otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
-import { knownSinceMs } from '#core/attempts/aggregate/record-gaps.ts';
-import { unpackAttempts } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { addTally, emptyTally } from '#core/attempts/aggregate/tally.ts';
-import type { TimeBucket } from '#core/attempts/aggregate/time-buckets.ts';
+import { attemptRetention, otherTasks } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import { knownSinceMs } from '#core/tasks/attempts/aggregate/record-gaps.ts';
+import { unpackAttempts } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { addTally, emptyTally } from '#core/tasks/attempts/aggregate/tally.ts';
+import type { TimeBucket } from '#core/tasks/attempts/aggregate/time-buckets.ts';
 import {
   showSummary,
   bucketsSince,
   taskSummaryColumns,
   type TaskSummaryData,
   type TaskSummary,
-} from '#core/attempts/show/show-summary.ts';
-import { safeObjectName } from '#core/attempts/show/task-object.ts';
+} from '#core/tasks/attempts/show/show-summary.ts';
+import { safeObjectName } from '#core/tasks/attempts/show/task-object.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskSummarySchema } from '#core/resources/queue-contents/task-summary.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';

@@ -1,6 +1,6 @@
 // Serves the TaskWorker resource of the data API (`kubectl get taskworkers`): each worker pod, with the tasks that it
 // is running now according to the starts and ends that it reported.
-import { showWorker, taskWorkerColumns, type TaskWorker } from '#core/attempts/show/show-worker.ts';
+import { showWorker, taskWorkerColumns, type TaskWorker } from '#core/tasks/attempts/show/show-worker.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { taskWorkerSchema } from '#core/resources/queue-contents/task-worker.ts';
 import type { ObjectRef, Page, Selection, ServedResource } from '../contents/served-resource.ts';

@@ -1,8 +1,8 @@
 // Reads the waiting messages of a namespace for the jobs that they belong to. No worker has seen these yet, so only the
 // message itself links the id that a client holds to the step that waits.
-import { leavesOf } from '#core/attempts/jobs/canvas-links.ts';
-import type { JobRecord } from '#core/attempts/jobs/job-records.ts';
-import { recordOfMessage } from '#core/attempts/jobs/message-links.ts';
+import { leavesOf } from '#core/tasks/attempts/jobs/canvas-links.ts';
+import type { JobRecord } from '#core/tasks/attempts/jobs/job-records.ts';
+import { recordOfMessage } from '#core/tasks/attempts/jobs/message-links.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { WaitingSearch } from '#io/brokers/waiting-search.ts';
 import type { OpenQueue, QueueGateway } from '../contents/queue-gateway.ts';

@@ -1,10 +1,10 @@
 // Lists, searches or drops the waiting tasks of queues for the data API, one time-limited page per request. A search
 // that finds nothing but could not see everything fails, because an empty list would claim that there is no such task.
 import { z } from 'zod';
-import { showQueuedTask, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
-import { waitingFilterOf, type WaitingFilter } from '#core/queue-contents/waiting/waiting-filter.ts';
+import { showQueuedTask, type QueuedTask } from '#core/queues/contents/show-queued-task.ts';
+import { waitingFilterOf, type WaitingFilter } from '#core/queues/contents/waiting/waiting-filter.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { whyStray } from '#core/why/queues/why-stray.ts';
+import { whyStray } from '#core/reports/why/queues/why-stray.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { Drop, WaitingSearch } from '#io/brokers/waiting-search.ts';
 import { keyOf } from '#io/kube/object.ts';

@@ -1,6 +1,6 @@
 // Serves the QueuedTask resource of the data API (`kubectl get queuedtasks`): the tasks that workers will take next, or
 // those with a given name or id wherever they wait. Deleting one drops it from its queue.
-import { queuedTaskColumns, showQueuedTask, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
+import { queuedTaskColumns, showQueuedTask, type QueuedTask } from '#core/queues/contents/show-queued-task.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { queuedTaskSchema } from '#core/resources/queue-contents/queued-task.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';

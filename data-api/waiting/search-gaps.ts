@@ -1,8 +1,8 @@
 // Builds the warnings that say which waiting tasks a list or search of the data API could not see, such as messages in
 // RabbitMQ, tasks that the operator holds back for backpressure, or tasks that wait for their eta in workers.
 import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
-import { numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
-import type { WaitingFilter } from '#core/queue-contents/waiting/waiting-filter.ts';
+import { numberText } from '#core/queues/contents/waiting/waiting-messages.ts';
+import type { WaitingFilter } from '#core/queues/contents/waiting/waiting-filter.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WaitingSearch } from '#io/brokers/waiting-search.ts';
 import type { OpenQueue } from '../contents/queue-gateway.ts';

@@ -6,17 +6,17 @@ import {
   isRetryOfStep,
   recentFailureGroups,
   withFailures,
-} from '#core/attempts/aggregate/failure-groups.ts';
-import { trackWorker, type ClusterFacts, type TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
-import { attemptRetention, bucketStartOf, type RingName } from '#core/attempts/aggregate/retention-limits.ts';
-import { abandonedRetentionMs, classifyEnds } from '#core/attempts/aggregate/late-ends.ts';
-import { attemptName, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import type { LivenessVerdict } from '#core/attempts/aggregate/unresponsive-worker.ts';
-import { addTally, emptyTally } from '#core/attempts/aggregate/tally.ts';
-import { groupByTaskName, withAttempts } from '#core/attempts/aggregate/task-profile.ts';
-import { ringEntriesOf, tallyByBuckets, type RingEntry } from '#core/attempts/aggregate/time-buckets.ts';
-import { podNameOf, type AttemptEventBatch } from '#core/attempts/event-batch.ts';
-import type { PodWork } from '#core/cost/charge-work.ts';
+} from '#core/tasks/attempts/aggregate/failure-groups.ts';
+import { trackWorker, type ClusterFacts, type TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import { attemptRetention, bucketStartOf, type RingName } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import { abandonedRetentionMs, classifyEnds } from '#core/tasks/attempts/aggregate/late-ends.ts';
+import { attemptName, type EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import type { LivenessVerdict } from '#core/tasks/attempts/aggregate/unresponsive-worker.ts';
+import { addTally, emptyTally } from '#core/tasks/attempts/aggregate/tally.ts';
+import { groupByTaskName, withAttempts } from '#core/tasks/attempts/aggregate/task-profile.ts';
+import { ringEntriesOf, tallyByBuckets, type RingEntry } from '#core/tasks/attempts/aggregate/time-buckets.ts';
+import { podNameOf, type AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
+import type { PodWork } from '#core/reports/cost/charge-work.ts';
 import { aggregateCost, type CostContext, type AggregatedCost } from '../cost/aggregate-cost.ts';
 import type { AttemptStatsStore } from './attempt-stats-store.ts';
 import { ringWrite, type RedisWrite } from './attempt-event-reader.ts';

@@ -1,9 +1,9 @@
 // One pass of the operator's aggregator: takes the oldest batches from the Redis list of attempt events (workers'
 // reports of task starts and ends), aggregates them by namespace, and commits all writes atomically. It also records
 // gaps, the periods for which events were lost.
-import { withGaps, type RecordGap } from '#core/attempts/aggregate/record-gaps.ts';
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { decodeEventBatch, type AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import { withGaps, type RecordGap } from '#core/tasks/attempts/aggregate/record-gaps.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { decodeEventBatch, type AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import type { CostContext, AggregatedCost } from '../cost/aggregate-cost.ts';
 import { aggregateNamespace, type NamespaceAggregationContext } from './aggregate-namespace.ts';
 import type { AttemptEventReader, EventChunk, RedisWrite } from './attempt-event-reader.ts';

@@ -3,10 +3,10 @@
 // even after a crash or with two readers.
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
-import { ringBytes, type RingName } from '#core/attempts/aggregate/retention-limits.ts';
-import type { RecordProgress } from '#core/attempts/aggregate/record-gaps.ts';
-import type { RingEntry } from '#core/attempts/aggregate/time-buckets.ts';
-import { sentinelBatch } from '#core/attempts/event-batch.ts';
+import { ringBytes, type RingName } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import type { RecordProgress } from '#core/tasks/attempts/aggregate/record-gaps.ts';
+import type { RingEntry } from '#core/tasks/attempts/aggregate/time-buckets.ts';
+import { sentinelBatch } from '#core/tasks/attempts/event-batch.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 import { redisScript, type ScriptArgument } from '../redis/redis-script.ts';

@@ -2,8 +2,8 @@
 // operator aggregates. The latest event of each Workflow task is also stored under its own key and published, because
 // the engine acts on it.
 import type { Redis } from 'ioredis';
-import { eventTtlMs, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import { eventTtlMs, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import type { AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { writeEventsLua } from '../brokers/lua-scripts.ts';

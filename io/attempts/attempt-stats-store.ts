@@ -2,12 +2,12 @@
 // worker, per-task profiles, failure groups, counts over time, and ring buffers of recent attempts. Only `runAggregationPass`
 // writes them.
 import type { Redis } from 'ioredis';
-import type { FailureGroup } from '#core/attempts/aggregate/failure-groups.ts';
-import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
-import type { RingName } from '#core/attempts/aggregate/retention-limits.ts';
-import type { Tally } from '#core/attempts/aggregate/tally.ts';
-import type { TaskProfile } from '#core/attempts/aggregate/task-profile.ts';
-import type { RingEntry, TimeBucket } from '#core/attempts/aggregate/time-buckets.ts';
+import type { FailureGroup } from '#core/tasks/attempts/aggregate/failure-groups.ts';
+import type { TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import type { RingName } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import type { Tally } from '#core/tasks/attempts/aggregate/tally.ts';
+import type { TaskProfile } from '#core/tasks/attempts/aggregate/task-profile.ts';
+import type { RingEntry, TimeBucket } from '#core/tasks/attempts/aggregate/time-buckets.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';

@@ -1,8 +1,8 @@
 // Stores the steps of jobs that a user has dropped from a queue. No worker reports them, and their messages, which
 // linked them to their jobs, are gone.
-import { packAttemptsWithLinks, unpackAttempts } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
-import type { JobRecord } from '#core/attempts/jobs/job-records.ts';
+import { packAttemptsWithLinks, unpackAttempts } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { attemptRetention } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import type { JobRecord } from '#core/tasks/attempts/jobs/job-records.ts';
 import type { Redis } from 'ioredis';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 

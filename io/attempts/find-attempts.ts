@@ -1,14 +1,14 @@
 // Searches the stored history of ended task attempts in Redis: by time and predicate, by task id, or for a traceback.
 // Attempts are stored in size-limited ring buffers, so old ones may be missing.
-import { failureGroupOf, isFailure } from '#core/attempts/aggregate/failure-groups.ts';
+import { failureGroupOf, isFailure } from '#core/tasks/attempts/aggregate/failure-groups.ts';
 import {
   attemptName,
   latestAttemptsOf,
   unpackAttempts,
   type EndedAttempt,
-} from '#core/attempts/aggregate/recorded-attempt.ts';
-import { entrySpanMs } from '#core/attempts/aggregate/time-buckets.ts';
-import { otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
+} from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { entrySpanMs } from '#core/tasks/attempts/aggregate/time-buckets.ts';
+import { otherTasks } from '#core/tasks/attempts/aggregate/retention-limits.ts';
 import type { AttemptStatsStore } from './attempt-stats-store.ts';
 
 export type AttemptRing = 'succeeded' | 'others';

@@ -1,6 +1,6 @@
 // Reads the attempts from which a job is assembled. Jobs have no index in Redis, so that they cost a worker no round
 // trip and expire with the task history. A lookup reads the ring buffers instead, which are limited in size.
-import { recordOfRunning, type JobRecord } from '#core/attempts/jobs/job-records.ts';
+import { recordOfRunning, type JobRecord } from '#core/tasks/attempts/jobs/job-records.ts';
 import type { AttemptStatsStore } from './attempt-stats-store.ts';
 import { attemptRings } from './find-attempts.ts';
 

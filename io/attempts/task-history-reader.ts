@@ -1,8 +1,8 @@
 // Reads the past of some tasks from the aggregated attempts in Redis, for the diagnosis of a backlog. It caches the
 // minutes that have ended, so that repeated reads for the same tasks cost a few commands.
-import { bucketResolutions, bucketStartOf } from '#core/attempts/aggregate/retention-limits.ts';
-import type { Tally } from '#core/attempts/aggregate/tally.ts';
-import type { TaskHistory } from '#core/why/backlog/task-history.ts';
+import { bucketResolutions, bucketStartOf } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import type { Tally } from '#core/tasks/attempts/aggregate/tally.ts';
+import type { TaskHistory } from '#core/reports/why/backlog/task-history.ts';
 import type { AttemptStatsStore } from './attempt-stats-store.ts';
 
 const [{ stepMs, reachMs }] = bucketResolutions;

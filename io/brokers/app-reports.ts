@@ -9,7 +9,7 @@ import {
   parseWireFormat,
   type WireFormat,
 } from '#core/celery/wire-format.ts';
-import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
+import type { DeclaredOptions } from '#core/runs/from-celery/app/declared-options.ts';
 import { writeBounded } from '../redis/full-redis.ts';
 import { BrokerKeys } from './broker-keys.ts';
 

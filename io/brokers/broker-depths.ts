@@ -1,10 +1,10 @@
 // Types for one reading of a broker: queue depths, in-flight messages, worker leases and traffic rules. The operator
 // polls these to scale WorkerPools and to write the status of TaskQueues.
-import type { StoredEjection } from '#core/attempts/ejection.ts';
-import type { StartupReport } from '#core/execution/startup-report.ts';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
-import type { WorkReport } from '#core/scaling/task-time.ts';
-import type { QueueOutage } from '#core/why/queues/unavailable-queue.ts';
+import type { StoredEjection } from '#core/tasks/attempts/ejection.ts';
+import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
+import type { WorkReport } from '#core/pools/scaling/task-time.ts';
+import type { QueueOutage } from '#core/reports/why/queues/unavailable-queue.ts';
 import type { KeyQueuesReading } from './keyed-queues/key-queues.ts';
 import type { ScheduleReading } from './schedule.ts';
 import type { ReplacementReport } from '#core/resources/worker-pool/replaced-processes.ts';

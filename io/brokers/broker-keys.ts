@@ -104,7 +104,7 @@ export class BrokerKeys {
     return `${this.traffic}:failed`;
   }
 
-  /** A hash with the `rule` and the `routes` for clients that send canvases directly (`core/worker-driven-runs/direct-rule.ts`). */
+  /** A hash of `rule` and `routes` for clients that send canvases directly (`core/runs/worker-driven/direct-rule.ts`). */
   directRule(queue: string): string {
     return `${this.traffic}:direct:${queue}`;
   }

@@ -1,7 +1,7 @@
 // The records that the operator and the workers share in Redis, whichever broker carries the messages: the limits of
 // queues, cordons (pods that must take no more tasks), leases and messages in flight. On RabbitMQ they are in the Redis
 // of the results.
-import type { ContainerEnd } from '#core/deaths/container-end.ts';
+import type { ContainerEnd } from '#core/pools/container-end.ts';
 import type { StoredBeatState } from '#core/resources/worker-pool/beat-status.ts';
 import type { Broker } from './broker.ts';
 import type { StoreTaskLocations } from './task-locations.ts';

@@ -2,8 +2,8 @@
 // They are implemented for Redis, for RabbitMQ and in memory.
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { ControlRequest } from '#core/celery/control/control-message.ts';
-import type { StepClaim } from '#core/worker-driven-runs/step-claim.ts';
-import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { StepClaim } from '#core/runs/worker-driven/step-claim.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { TaskHolders } from './task-holders.ts';
 import type { Delivery } from './delivery.ts';

@@ -5,7 +5,7 @@ import {
   declaredAttributeNames,
   readDeclaredOptions,
   type DeclaredOptions,
-} from '#core/from-celery/app/declared-options.ts';
+} from '#core/runs/from-celery/app/declared-options.ts';
 import { writeBounded } from '../redis/full-redis.ts';
 import { readReportedOptions, refusesJson, type WorkerOptions } from './app-reports.ts';
 import type { BrokerKeys } from './broker-keys.ts';

@@ -2,7 +2,7 @@
 // and requeues the messages of dead workers. `open.ts` chooses the Redis or the RabbitMQ implementation.
 import type { QueueBinding } from '#core/celery/wire-format.ts';
 import type { QueueFacts } from '#core/resources/task-queue/queue-facts.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
 import type { ServerFailure } from '../server-failure.ts';
 import type { Broker } from './broker.ts';
 import type { BrokerDepths, DepthsRequest } from './broker-depths.ts';

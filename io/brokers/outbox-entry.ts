@@ -1,6 +1,6 @@
 // Encodes and decodes the entries of a run's transactional outbox. When the broker is not the run's own Redis, the run
 // records its messages there first, and the operator publishes them afterwards.
-import type { Destination } from '#core/workflow/state/destination.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
 
 /** A message that stays in its run's outbox until the operator has published it. */
 export interface OutboxEntry {

@@ -1,8 +1,8 @@
 // Interfaces for listing, counting and deleting the messages of one queue: waiting messages, parked ones (which wait in
 // per-key queues under `perKey` or `unique`), scheduled ones (which wait for their eta), and dead letters. The data
 // API, an aggregated Kubernetes API, serves them to kubectl.
-import type { ListEntry } from '#core/queue-contents/list-entry.ts';
-import type { KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
+import type { ListEntry } from '#core/queues/contents/list-entry.ts';
+import type { KeyCounts } from '#core/queues/contents/waiting/busiest-keys.ts';
 import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
 import type { WaitingSearchOptions, SearchPosition, WaitingSearch } from './waiting-search.ts';
 

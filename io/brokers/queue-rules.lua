@@ -1,6 +1,6 @@
 -- Enforces a queue's traffic rules inside Redis: pause, concurrency limit and rate limit
--- (`core/traffic/traffic-rules.ts`). The scripts that claim messages include this file. `key` is the hash of the rules
--- (`encodeTrafficRules`).
+-- (`core/queues/traffic/traffic-rules.ts`). The scripts that claim messages include this file. `key` is the hash of the
+-- rules (`encodeTrafficRules`).
 --
 -- Each in-flight task has a permit, which counts toward the concurrency limit. The permits are in the sorted set
 -- `<key>:places:<queue>`. A permit is in use only while its message is among a worker's unacknowledged messages, or

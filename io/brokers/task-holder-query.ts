@@ -2,7 +2,7 @@
 // result is reported as inconclusive, because workers may not have reconnected yet.
 import { fail } from '#core/base/result.ts';
 import { inspectArguments, type InspectMethod } from '#core/celery/control/inspection.ts';
-import { mayHoldDelayedTasks, recordsDelayedTasks, repliesSafely } from '#core/from-celery/app/scheduled-reply.ts';
+import { mayHoldDelayedTasks, recordsDelayedTasks, repliesSafely } from '#core/runs/from-celery/app/scheduled-reply.ts';
 import { SILENT_BACKOFF_MS } from './declared-tasks.ts';
 import { findTaskHolders, type InspectReplies, type TaskHolders } from './task-holders.ts';
 import type { WorkerInspector } from './worker-inspector.ts';

@@ -1,6 +1,6 @@
 // Types for a worker that receives a task that it has not registered, for example during a rollout. It reports the task
 // through the broker, and the operator replies whether another worker of the queue has it.
-import type { TaskAvailability } from '#core/routing/task-availability.ts';
+import type { TaskAvailability } from '#core/queues/routing/task-availability.ts';
 
 /** A task that a worker has claimed from a queue but has not registered. */
 export interface UnknownTask {

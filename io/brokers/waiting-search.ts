@@ -1,8 +1,8 @@
 // The interface for a resumable search through the waiting messages of a queue, by task name or id, which can also
 // delete what it finds. The data API uses it to list and delete waiting tasks.
-import type { ListEntry } from '#core/queue-contents/list-entry.ts';
-import type { NameCount, NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
-import type { ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
+import type { ListEntry } from '#core/queues/contents/list-entry.ts';
+import type { NameCount, NameCounts } from '#core/queues/contents/waiting/name-counts.ts';
+import type { ParkedFacts } from '#core/queues/contents/waiting/parked-facts.ts';
 
 export interface WaitingSearchOptions {
   /**

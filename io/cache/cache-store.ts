@@ -2,9 +2,9 @@
 // serve as its keys. It is implemented in Redis and in memory.
 import { createHash } from 'node:crypto';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { CacheEntry, CacheOrigin, CacheEntryMetadata, NewEntry } from '#core/cache/cache-entry.ts';
-import { callKeyText, itemKeyText, type CallContext } from '#core/cache/call-key.ts';
-import type { Call } from '#core/workflow/publish/call.ts';
+import type { CacheEntry, CacheOrigin, CacheEntryMetadata, NewEntry } from '#core/tasks/cache/cache-entry.ts';
+import { callKeyText, itemKeyText, type CallContext } from '#core/tasks/cache/call-key.ts';
+import type { Call } from '#core/runs/workflow/publish/call.ts';
 
 /** The cache key of a call: 64 hexadecimal digits. */
 export function cacheKeyOf(call: Call, context: CallContext): string {

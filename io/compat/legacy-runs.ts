@@ -1,13 +1,13 @@
 // Reads the live worker-driven runs of format 4, which are stored outside the engine. Their migration waits for the
 // engine's capacity, so readers show them until `operator/migrations/adopt-legacy-runs.ts` has moved them.
 import type { JsonText } from '#core/base/json-text.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { planVersion } from '#core/canvas/plan.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { planVersion } from '#core/runs/canvas/plan.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { firstRoundOf, statusOfStored, type RunDetails } from '#core/worker-driven-runs/stored-status.ts';
-import type { AttemptReport } from '#core/workflow/decide/observation.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
+import { firstRoundOf, statusOfStored, type RunDetails } from '#core/runs/worker-driven/stored-status.ts';
+import type { AttemptReport } from '#core/runs/workflow/decide/observation.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
 import { outlinedSpec, unpackSentCanvas } from '../compression/packed-canvas.ts';
 import { parseCanvasRun } from '../canvas-runs/canvas-run-codec.ts';
 

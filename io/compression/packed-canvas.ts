@@ -6,13 +6,13 @@ import { inflateRawSync } from 'node:zlib';
 import { isParseable } from '#core/base/count-json-values.ts';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import type { Canvas } from '#core/canvas/element.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
-import { decodeCanvasMatchingSpec } from '#core/from-celery/spec/canvas-of-spec.ts';
+import type { Canvas } from '#core/runs/canvas/element.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { decodeSentCanvas, encodeSentCanvas } from '#core/runs/canvas/sent-canvas-codec.ts';
+import { decodeCanvasMatchingSpec } from '#core/runs/from-celery/spec/canvas-of-spec.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { fieldsOf } from '#core/base/json-fields.ts';
-import { withoutValues } from '#core/from-celery/spec/hidden-arguments.ts';
+import { withoutValues } from '#core/runs/from-celery/spec/hidden-arguments.ts';
 import { isSealed, sealedFieldOf } from '#core/resources/sealing/sealed-run.ts';
 import { deflate } from './deflate.ts';
 

@@ -1,14 +1,14 @@
 // Cost accounting for one chunk of workers' reports of task starts and ends: charges the time of pods' worker slots and
 // GPUs to runs and pools, and returns the Redis commands that update the totals. The caller commits them together with
 // its other writes.
-import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
-import { chargeGpuUse } from '#core/cost/charge-gpu-use.ts';
-import { chargeIdleTime, withLastSeen, type IdleChargeContext } from '#core/cost/charge-idle.ts';
-import { chargeWork, type WorkChargeContext, type PodWork } from '#core/cost/charge-work.ts';
-import { addPoolUsage, Charges, emptyPoolUsage } from '#core/cost/charges.ts';
-import { costLimits, dayMs, dayOf } from '#core/cost/cost-limits.ts';
-import { openAccount, type PodAccount } from '#core/cost/pod-account.ts';
-import { packRunCost, withCharges, type RunCost } from '#core/cost/run-cost.ts';
+import { attemptRetention } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import { chargeGpuUse } from '#core/reports/cost/charge-gpu-use.ts';
+import { chargeIdleTime, withLastSeen, type IdleChargeContext } from '#core/reports/cost/charge-idle.ts';
+import { chargeWork, type WorkChargeContext, type PodWork } from '#core/reports/cost/charge-work.ts';
+import { addPoolUsage, Charges, emptyPoolUsage } from '#core/reports/cost/charges.ts';
+import { costLimits, dayMs, dayOf } from '#core/reports/cost/cost-limits.ts';
+import { openAccount, type PodAccount } from '#core/reports/cost/pod-account.ts';
+import { packRunCost, withCharges, type RunCost } from '#core/reports/cost/run-cost.ts';
 import type { RedisWrite } from '../attempts/attempt-event-reader.ts';
 import type { ScriptArgument } from '../redis/redis-script.ts';
 import type { CostStore } from './cost-store.ts';

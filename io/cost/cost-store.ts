@@ -2,9 +2,9 @@
 // names their keys. Only `aggregateCost` writes them.
 import type { Redis } from 'ioredis';
 import { jsonIn } from '#core/base/json-fields.ts';
-import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
-import { isPodAccount, type PodAccount } from '#core/cost/pod-account.ts';
-import { unpackRunCost, type RunCost } from '#core/cost/run-cost.ts';
+import { addPoolUsage, emptyPoolUsage, type PoolUsage } from '#core/reports/cost/charges.ts';
+import { isPodAccount, type PodAccount } from '#core/reports/cost/pod-account.ts';
+import { unpackRunCost, type RunCost } from '#core/reports/cost/run-cost.ts';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 
 interface CostStoreLocation {

@@ -1,8 +1,8 @@
 // Adds costs to ended runs when they are read. Workers' last reports about a run's tasks arrive after it has ended, so
 // its stored summary or status lacks the final cost.
 import { defined } from '#core/base/defined.ts';
-import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
-import { runIdOfSummary, type PastSummary } from '#core/history/past-run.ts';
+import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/reports/cost/run-cost.ts';
+import { runIdOfSummary, type PastSummary } from '#core/runs/history/past-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { CostStore } from './cost-store.ts';
 

@@ -1,6 +1,6 @@
 // The interface for reading the history of ended runs page by page, latest first, and for deleting a run. Redis and
 // PostgreSQL implement it.
-import type { PastDetails, PastSummary } from '#core/history/past-run.ts';
+import type { PastDetails, PastSummary } from '#core/runs/history/past-run.ts';
 
 /** A run's sort key in the history, which also serves as the paging cursor. */
 export interface PastRunKey {

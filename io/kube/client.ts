@@ -4,7 +4,7 @@ import { TextDecoder } from 'node:util';
 import { type Dispatcher, request as send } from 'undici';
 import { errorText } from '#core/base/error-text.ts';
 import { parseWarningHeader } from '#core/base/http-warnings.ts';
-import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry, type Telemetry } from '#core/reports/telemetry/telemetry.ts';
 import { abortableSleep, processTimers } from '../process-timers.ts';
 import { CallLimiter } from './call-limiter.ts';
 import type { Credentials, CredentialSource, Route } from './credentials.ts';

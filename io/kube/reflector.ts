@@ -3,7 +3,7 @@
 import { backoffMs } from '#core/base/backoff.ts';
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
-import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry, type Telemetry } from '#core/reports/telemetry/telemetry.ts';
 import { isTrimmed, type Trimmed } from '#core/resources/trimmed.ts';
 import { processTimers, abortableSleep } from '../process-timers.ts';
 import type { KubeClient } from './client.ts';

@@ -1,5 +1,5 @@
 // The Kubernetes resources that Arpeggio uses, and their URL paths in the API.
-import { escapeName } from '#core/queue-contents/escape-name.ts';
+import { escapeName } from '#core/queues/contents/escape-name.ts';
 import { dataApiGroup } from '#core/resources/queue-contents/data-api-group.ts';
 import type { ObjectName } from './object.ts';
 

@@ -1,9 +1,9 @@
 // Lets several operators hold one Kubernetes Lease together and partition the namespaces among themselves. Annotations
 // of the Lease hold the assignment, and a heartbeat counter for each operator.
 import type { Timers } from '#core/base/timers.ts';
-import { withoutOperators, type NamespaceDemand } from '#core/partitions/assign-namespaces.ts';
-import { parsePartitions, encodePartitions } from '#core/partitions/partitions-codec.ts';
-import { noPartitions, withOperator, type Partitions } from '#core/partitions/partitions.ts';
+import { withoutOperators, type NamespaceDemand } from '#core/resources/assign-namespaces.ts';
+import { parsePartitions, encodePartitions } from '#core/resources/partitions-codec.ts';
+import { noPartitions, withOperator, type Partitions } from '#core/resources/partitions.ts';
 import { processTimers } from '../process-timers.ts';
 import { MAX_SILENCE_PER_POLL_MS, patchLease, readLease, writeLease } from './lease-object.ts';
 import type { LeaseObject, LeaseSpec } from './lease-object.ts';

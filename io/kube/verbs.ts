@@ -1,6 +1,6 @@
 // Get, create, patch and delete for single Kubernetes objects, on top of `KubeClient`.
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
-import { senderAmong, type WorkflowSender } from '#core/releases/workflow-sender.ts';
+import { senderAmong, type WorkflowSender } from '#core/pools/releases/workflow-sender.ts';
 import type { KubeClient } from './client.ts';
 import { isKubeError } from './kube-error.ts';
 import type { KubeObject, ObjectName } from './object.ts';

@@ -1,8 +1,8 @@
 // Stores the logs of task attempts in Redis, so that users can read them after the pod is gone. Workers write them, and
 // the data API reads them by task id. `write-logs.lua` enforces the limits of size and age.
 import type { Redis } from 'ioredis';
-import { decodeStoredLog, type StoredLog } from '#core/logs/stored-log.ts';
-import type { IdRange } from '#core/logs/id-ranges.ts';
+import { decodeStoredLog, type StoredLog } from '#core/tasks/logs/stored-log.ts';
+import type { IdRange } from '#core/tasks/logs/id-ranges.ts';
 import { trimLogsLua, writeLogsLua } from '../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 import { isNotPermitted } from '../redis/not-permitted.ts';

@@ -6,10 +6,10 @@ import { parsePythonJson } from '#core/base/python-json.ts';
 import { celeryException, exceptionRepr } from '#core/celery/results/exception.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { RaisedError } from '#core/execution/outcome.ts';
-import { noEffects, type ChordPart, type TaskEffects } from '#core/execution/settle.ts';
-import { settleChord } from '#core/execution/settle-chord.ts';
-import type { SettleContext } from '#core/execution/settle-context.ts';
+import type { RaisedError } from '#core/tasks/execution/outcome.ts';
+import { noEffects, type ChordPart, type TaskEffects } from '#core/tasks/execution/settle.ts';
+import { settleChord } from '#core/tasks/execution/settle-chord.ts';
+import type { SettleContext } from '#core/tasks/execution/settle-context.ts';
 import type { ChordCounter } from './chord-counter.ts';
 
 export interface ChordCompletion {

@@ -9,8 +9,8 @@ export interface ResultWrite {
   /** Celery workers will read this result, so it is also stored under the key prefixes of older Celery releases. */
   readonly isForWorkers?: boolean;
   /**
-   * The write is skipped if a FAILURE or REVOKED with at least this end number (`core/celery/results/end-number.ts`) is stored,
-   * as every write is for a SUCCESS. Default: it overwrites them.
+   * The write is skipped if a FAILURE or REVOKED with at least this end number (`core/celery/results/end-number.ts`) is
+   * stored, as every write is for a SUCCESS. Default: it overwrites them.
    */
   readonly keepsEndsFrom?: number | undefined;
   /** The TTL. 0: forever. Default: that of the store. */
@@ -92,8 +92,9 @@ export interface ResultStore {
   /** Deletes results, as Celery's `forget` does. */
   forget(ids: readonly string[], options?: ForgetOptions): Promise<void>;
   /**
-   * For each step that was replaced, the hash of the replacement's unfinished parts (`core/attempts/open-parts.ts`);
-   * empty while it has more than 10,000. Absent in stores that no Celery worker uses.
+   * For each step that was replaced, the hash of the replacement's unfinished parts
+   * (`core/tasks/attempts/open-parts.ts`); empty while it has more than 10,000. Absent in stores that no Celery worker
+   * uses.
    */
   openParts?(ids: readonly string[]): Promise<readonly ReadonlyMap<string, string>[]>;
   /** Subscribes to results. The subscription is active from the first call of `listener.missed`. */

@@ -1,9 +1,9 @@
 // Delivers a signal to a run through its store. Any process that reaches the store may call it: the operator notices the
 // signal by `RunStore.takeSignalled`.
 
-import type { Plan } from '#core/canvas/plan.ts';
-import { type SignalRequest, type SignalReply, decideSignal } from '#core/workflow/signals/accept-signal.ts';
-import { targetOf } from '#core/workflow/signals/store-signal.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import { type SignalRequest, type SignalReply, decideSignal } from '#core/runs/workflow/signals/accept-signal.ts';
+import { targetOf } from '#core/runs/workflow/signals/store-signal.ts';
 import { type RunKey, type SignalStore, RunStoreUnavailable } from './run-store.ts';
 
 /** A try fails only if the step changed between the read and the write, or if a map was expanded. */

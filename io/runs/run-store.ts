@@ -1,11 +1,11 @@
 // The interface through which the engine stores the state of Workflow runs. Each change is atomic, and is checked
 // against the run's revision and the fencing token of its shard (one of 256 groups of runs), so a former leader cannot
 // write. It is implemented in Redis and in memory.
-import type { SignalWrite } from '#core/workflow/signals/store-signal.ts';
-import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import type { SignalWrite } from '#core/runs/workflow/signals/store-signal.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/runs/workflow/state/advance.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
-import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
+import type { RestoreResponse, RestoreRequest } from '#core/runs/workflow/recovery/restore.ts';
+import type { ExpandedMaps } from '#core/runs/workflow/state/expanded-map.ts';
 
 /**
  * Identifies a run in the store. `run48` is its 48-bit run id: twelve hex digits that it claims at `begin`, and that
@@ -47,8 +47,9 @@ export class RunStoreUnavailable extends Error {
 }
 
 /**
- * Every change goes through `begin`, `advance` and `restore`. Their rules are in `core/workflow/state/advance.ts` and
- * `core/workflow/recovery/restore.ts`. All methods throw `RunStoreUnavailable` and, where documented, RangeError.
+ * Every change goes through `begin`, `advance` and `restore`. Their rules are in `core/runs/workflow/state/advance.ts`
+ * and `core/runs/workflow/recovery/restore.ts`. All methods throw `RunStoreUnavailable` and, where documented,
+ * RangeError.
  *
  * A change with a higher fence than the shard's is accepted, and raises the shard's fence. A server that lost its data
  * has also lost its fences, and the older of two operators must not keep working beside the newer.

@@ -4,7 +4,7 @@ import { fieldsOf } from '#core/base/json-fields.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { isSameInSpec } from '#core/from-celery/spec/spec-value.ts';
+import { isSameInSpec } from '#core/runs/from-celery/spec/spec-value.ts';
 import { redactSpec, splitAnnotations, splitResult } from '#core/resources/sealing/redact.ts';
 import { confidentialPartOf, encodeSealedField, isSealed, sealedFieldOf } from '#core/resources/sealing/sealed-run.ts';
 import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';

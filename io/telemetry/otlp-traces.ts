@@ -13,7 +13,7 @@ import {
 } from '@opentelemetry/resources';
 import { BatchSpanProcessor, type ReadableSpan } from '@opentelemetry/sdk-trace';
 import type { Log } from '#core/base/log.ts';
-import { isWithinRatio, type EndedSpan, type Tracing } from '#core/telemetry/trace.ts';
+import { isWithinRatio, type EndedSpan, type Tracing } from '#core/reports/telemetry/trace.ts';
 
 /** Maximum number of spans that wait to be sent, about 10 MB. Further ones are dropped. */
 const MAX_QUEUED_SPANS = 10_000;

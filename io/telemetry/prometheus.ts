@@ -2,16 +2,16 @@
 // together with gauges that are computed at that moment.
 import type { KeptStatus } from '#core/resources/trimmed.ts';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { countedOutcomeOf, countedOutcomes } from '#core/attempts/aggregate/tally.ts';
-import { costParts, type Charges, type CostPart } from '#core/cost/charges.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { countedOutcomeOf, countedOutcomes } from '#core/tasks/attempts/aggregate/tally.ts';
+import { costParts, type Charges, type CostPart } from '#core/reports/cost/charges.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { PredictionOutcome } from '#core/scaling/ahead/prediction.ts';
-import type { SetGauge } from '#core/telemetry/cluster-gauges.ts';
-import { cacheCalls, cacheEntries, type InitSeries } from '#core/telemetry/initial-series.ts';
-import { metrics, type LabelsOf, type MetricLabel, type MetricOf } from '#core/telemetry/metrics.ts';
-import { TaskLabels } from '#core/telemetry/task-labels.ts';
-import type { CacheUsage, NamespacedName, TaskOutcome, Telemetry } from '#core/telemetry/telemetry.ts';
+import type { PredictionOutcome } from '#core/pools/scaling/ahead/prediction.ts';
+import type { SetGauge } from '#core/reports/telemetry/cluster-gauges.ts';
+import { cacheCalls, cacheEntries, type InitSeries } from '#core/reports/telemetry/initial-series.ts';
+import { metrics, type LabelsOf, type MetricLabel, type MetricOf } from '#core/reports/telemetry/metrics.ts';
+import { TaskLabels } from '#core/reports/telemetry/task-labels.ts';
+import type { CacheUsage, NamespacedName, TaskOutcome, Telemetry } from '#core/reports/telemetry/telemetry.ts';
 
 /**
  * How often Node samples the lag of its event loop. The measured lag is never below this, and a shorter interval would

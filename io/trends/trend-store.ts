@@ -1,7 +1,7 @@
 // Stores the trends of queues and pools in Redis: one sample per minute for the last day. Minutes are grouped into
 // pages (one hash each), and a minute is stored as its difference from the previous one where possible.
 import type { Redis } from 'ioredis';
-import type { Sample } from '#core/trends/measures.ts';
+import type { Sample } from '#core/reports/trend-measures.ts';
 import {
   pageAdditionOf,
   retainedMinutes,
@@ -10,7 +10,7 @@ import {
   samplesIn,
   type MinuteOfObjects,
   type PageAddition,
-} from '#core/trends/trend-codec.ts';
+} from '#core/reports/trend-codec.ts';
 import { withBrokerErrors } from '../brokers/redis/broker-errors.ts';
 import { redisScript } from '../redis/redis-script.ts';
 import { appendTrendMinuteLua } from '../brokers/lua-scripts.ts';

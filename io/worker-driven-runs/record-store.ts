@@ -1,10 +1,10 @@
 // The interfaces for the records of worker-driven runs: small canvases whose workers send each next step, as in Celery.
 // A record has the canvas and a claim for each finished step, with which a worker gets the sole right to continue. The
 // operator checks records and moves runs to its engine, and the data API reads them. Methods throw `BrokerUnavailable`.
-import type { RedeliveredStep } from '#core/execution/redelivered-step.ts';
-import type { DirectRoutes, DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
-import type { RecordMeta, RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import type { ClaimVerdict, StepClaim } from '#core/worker-driven-runs/step-claim.ts';
+import type { RedeliveredStep } from '#core/tasks/execution/redelivered-step.ts';
+import type { DirectRoutes, DirectRule } from '#core/runs/worker-driven/direct-rule.ts';
+import type { RecordMeta, RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import type { ClaimVerdict, StepClaim } from '#core/runs/worker-driven/step-claim.ts';
 import type { CanvasRunRequest, RunListCursor, RunListQuery } from '../canvas-runs/run-queries.ts';
 
 /** The position of a run among those that wait for capacity in the engine. */

@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { withEndNumber } from '#core/celery/results/end-number.ts';
 import { runOutcomeTtlSeconds } from '#core/celery/results/result-expiry.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';
-import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
+import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/runs/from-celery/canvas-state.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { restoredState } from '#core/resources/workflow/restored-workflow.ts';

@@ -1,8 +1,8 @@
 // Maps the Celery queue names in a canvas that a client sent, and the routing that the app declares for its tasks, to
 // TaskQueues.
-import { defaultTaskQueue, taskQueueName, celeryDefaultQueue } from '#core/from-celery/app/task-queue-name.ts';
+import { defaultTaskQueue, taskQueueName, celeryDefaultQueue } from '#core/runs/from-celery/app/task-queue-name.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { matchesGlob } from '#core/routing/glob.ts';
+import { matchesGlob } from '#core/queues/routing/glob.ts';
 import { wireNameOf } from '../observed/task-queues.ts';
 
 type Options = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
 // Searches a full canvas queue (a TaskQueue to which Celery clients send whole canvases) for child canvases: those that
 // tasks of the queue's own runs have sent. They must start despite the limit, because a parent that waits for its child
 // would otherwise deadlock the queue. Signals pass the limit too, because they start no run. The search is throttled in time and memory.
-import { signalTask } from '#core/from-celery/signal-call.ts';
+import { signalTask } from '#core/runs/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import {
   CANVAS_BATCH_SIZE,

@@ -6,7 +6,7 @@ import { entries, topLevelSpan } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import type { Result } from '#core/base/result.ts';
-import type { Canvas } from '#core/canvas/element.ts';
+import type { Canvas } from '#core/runs/canvas/element.ts';
 import type { DecodeError } from '#core/celery/decode-error.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
@@ -14,17 +14,21 @@ import { decodeResultExpiry, resultExpiresHeader, type ResultExpiry } from '#cor
 import { sendersOf } from '#core/celery/senders.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
-import { hidesArguments, redactHiddenSteps } from '#core/from-celery/spec/hidden-arguments.ts';
-import { idsInCanvas, type IdsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
-import { canvasError, classifyCanvasMessage, type CanvasVerdict } from '#core/from-celery/classify-canvas-message.ts';
-import type { SendId } from '#core/from-celery/reused-id.ts';
-import type { SignalCall } from '#core/from-celery/signal-call.ts';
+import type { DeclaredOptions } from '#core/runs/from-celery/app/declared-options.ts';
+import { hidesArguments, redactHiddenSteps } from '#core/runs/from-celery/spec/hidden-arguments.ts';
+import { idsInCanvas, type IdsInCanvas } from '#core/runs/from-celery/ids-in-canvas.ts';
+import {
+  canvasError,
+  classifyCanvasMessage,
+  type CanvasVerdict,
+} from '#core/runs/from-celery/classify-canvas-message.ts';
+import type { SendId } from '#core/runs/from-celery/reused-id.ts';
+import type { SignalCall } from '#core/runs/from-celery/signal-call.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import type { TemplateCall } from '#core/resources/templates/resolve-template.ts';
-import { isSmallCanvas } from '#core/worker-driven-runs/choose-driver.ts';
-import { declaredOptionsFor } from '#core/worker-driven-runs/direct-rule.ts';
-import { ignoredResultsIn } from '#core/worker-driven-runs/step-claim.ts';
+import type { TemplateCall } from '#core/runs/templates/resolve-template.ts';
+import { isSmallCanvas } from '#core/runs/worker-driven/choose-driver.ts';
+import { declaredOptionsFor } from '#core/runs/worker-driven/direct-rule.ts';
+import { ignoredResultsIn } from '#core/runs/worker-driven/step-claim.ts';
 import { titleHeader } from '#core/resources/workflow/run-title.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';
 import { decompressedText } from '#io/compression/decompress.ts';

@@ -5,7 +5,7 @@ import { entries, topLevelSpan } from '#core/base/json-span.ts';
 import { mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { runTask } from '#core/from-celery/classify-canvas-message.ts';
+import { runTask } from '#core/runs/from-celery/classify-canvas-message.ts';
 import {
   decodeSendId,
   encodeSendId,
@@ -15,7 +15,7 @@ import {
   type Delivery,
   type FirstRun,
   type SendId,
-} from '#core/from-celery/reused-id.ts';
+} from '#core/runs/from-celery/reused-id.ts';
 import { readReuseLogs, reuseLogIdOf, storeReuseLog, type ReuseLog } from '#io/canvas-runs/reuse-log.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { ResultStore } from '#io/results/result-store.ts';

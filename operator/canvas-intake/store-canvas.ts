@@ -1,13 +1,13 @@
 // Stores the run of an accepted canvas, as a Workflow object or only in Redis (a CanvasRun), unless its message already
 // has a run.
-import { decodeSendId, type Delivery } from '#core/from-celery/reused-id.ts';
-import { chooseStorage, usesWorkflowQuota } from '#core/from-celery/choose-storage.ts';
+import { decodeSendId, type Delivery } from '#core/runs/from-celery/reused-id.ts';
+import { chooseStorage, usesWorkflowQuota } from '#core/runs/from-celery/choose-storage.ts';
 import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { resolveSpec, type TemplateCall } from '#core/resources/templates/resolve-template.ts';
+import { resolveSpec, type TemplateCall } from '#core/runs/templates/resolve-template.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { limitOf } from '#core/workflow/admission/limit-queue.ts';
+import { limitOf } from '#core/runs/workflow/admission/limit-queue.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, type KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';

@@ -3,7 +3,7 @@
 import { z } from 'zod';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import type { TemplateCaller } from '#core/canvas/sent-options.ts';
+import type { TemplateCaller } from '#core/runs/canvas/sent-options.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 
 /** The value is base64, so that `kubectl describe` does not print a token that a header contains. */

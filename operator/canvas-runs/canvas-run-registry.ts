@@ -11,7 +11,7 @@ import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import type { WorkerDrivenCounts } from '#core/telemetry/cluster-gauges.ts';
+import type { WorkerDrivenCounts } from '#core/reports/telemetry/cluster-gauges.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';

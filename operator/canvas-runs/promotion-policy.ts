@@ -2,7 +2,7 @@
 // are two kinds: runs that have run for a long time, and runs that should have had a Workflow from the start, but whose
 // TaskQueue was at its limit on Workflows. The policy respects that limit, and a rate limit.
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { slotBytes, slotStates, type Slots } from '#core/workflow/state/slots.ts';
+import { slotBytes, slotStates, type Slots } from '#core/runs/workflow/state/slots.ts';
 import { promisedBatchSize, type CanvasRunStore } from '#io/canvas-runs/canvas-run-store.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { sentCanvasOf } from '../canvas-intake/canvas-workflow.ts';

@@ -7,7 +7,7 @@ import {
   type StoredCanvasRun,
 } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
+import { withGitOpsCondition } from '#core/runs/workflow/status/gitops-conditions.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeEventInput, EventRecorder } from '#io/kube/event-recorder.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';

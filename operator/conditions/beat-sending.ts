@@ -3,7 +3,7 @@
 import { truncateText } from '#core/base/truncate.ts';
 import type { StoredBeatState, BeatStatus } from '#core/resources/worker-pool/beat-status.ts';
 import type { BeatSendingReason } from '#core/resources/worker-pool/beat-sending-reasons.ts';
-import { failedEntriesText } from '#core/why/pools/beat-trouble.ts';
+import { failedEntriesText } from '#core/reports/why/pools/beat-trouble.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PoolReadyFacts } from './pool-ready-facts.ts';
 import { findPoolProblem } from './pool-ready.ts';

@@ -3,7 +3,7 @@
 import { truncateText } from '#core/base/truncate.ts';
 import { plainText } from '#core/base/plain-text.ts';
 import { causesField, maxConditionMessageLength, type Condition } from '#core/resources/condition.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 
 /** A newly computed condition, without `lastTransitionTime` and `observedGeneration`. */
 export type Verdict = Pick<Condition, 'type' | 'status' | 'reason'> & CauseReport;

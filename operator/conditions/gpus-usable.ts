@@ -1,9 +1,9 @@
 // Computes the `GpusUsable` condition of a WorkerPool with an accelerator, from what its pods report.
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { GpuFault, GpuUseStatus } from '#core/resources/worker-pool/gpus.ts';
-import { gpuRemedies, reportGpuFaults } from '#core/why/pools/pool-gpus.ts';
-import { pluralize, type CauseReport } from '#core/why/why.ts';
+import { gpuRemedies, reportGpuFaults } from '#core/reports/why/pools/pool-gpus.ts';
+import { pluralize, type CauseReport } from '#core/reports/why/why.ts';
 import type { Verdict } from './condition-list.ts';
 
 export interface GpuFacts {

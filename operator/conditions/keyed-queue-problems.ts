@@ -2,7 +2,7 @@
 // message for the queue's `Ready` condition.
 import { truncateText } from '#core/base/truncate.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+import { isKeyed } from '#core/queues/contents/waiting/expected-wait.ts';
 import type { KeyedSpec } from '#core/resources/task-queue/key-rules-of.ts';
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
 import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';

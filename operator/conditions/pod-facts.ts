@@ -1,6 +1,6 @@
 // The summary of a pod's status from which the conditions of its WorkerPool are computed.
 // `operator/observed/workers/pod-facts.ts` extracts it from the Pod object.
-import type { CauseReport } from '#core/why/why.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 
 /** The state of one pod of a pool. */
 export interface PodFacts {

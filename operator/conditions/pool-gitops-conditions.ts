@@ -2,7 +2,7 @@
 // rollout, `Stalled` for a failure, and otherwise waits for `Ready`. `docs/operate/argocd-health.yaml` does the same.
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
-import { conditionOf } from '#core/why/why.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
 import { buildConditions, formatConditionTime, type Verdict } from './condition-list.ts';
 
 /** Helm gives up at `Stalled`, so a fault gets time to pass: the same apply may still bring a queue or a Secret. */

@@ -2,7 +2,7 @@
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 import type { PodFacts } from './pod-facts.ts';
 
 /** A problem that keeps a pool from matching its spec. */

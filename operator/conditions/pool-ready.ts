@@ -1,13 +1,13 @@
 // Computes the `Ready` condition of a WorkerPool. It checks the pods for known problems, such as an exceeded quota, a
 // failed image pull or a crash loop, and reports the first one with advice.
-import { adviceForPolicy } from '#core/why/pools/policy-advice.ts';
+import { adviceForPolicy } from '#core/reports/why/pools/policy-advice.ts';
 import { truncateText } from '#core/base/truncate.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
-import { crashMessageOf } from '#core/why/pools/crash-message.ts';
-import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
-import { pluralize, type CauseReport } from '#core/why/why.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { crashMessageOf } from '#core/reports/why/pools/crash-message.ts';
+import { usesPreviousTemplate } from '#core/reports/why/pools/previous-template.ts';
+import { pluralize, type CauseReport } from '#core/reports/why/why.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { adviceForMissingResources, quotaCauseIn } from '../observed/diagnoses/quota-refusal.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';

@@ -2,8 +2,8 @@
 // the same queues then scale up to do its share of the work.
 import { formatDuration } from '#core/base/format-duration.ts';
 import { notAttachedRemedy, notAttachedText } from '#core/celery/launcher-protocol.ts';
-import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import { usesPreviousTemplate } from '#core/reports/why/pools/previous-template.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
 import { judgePodsSchedulable } from './pods-schedulable.ts';

@@ -3,8 +3,8 @@
 import { plainText } from '#core/base/plain-text.ts';
 import type { Connection } from '#core/connection/connection.ts';
 import { formatRedisServer } from '#core/connection/redis-address.ts';
-import { reportCause } from '#core/why/status-causes.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 
 export function describeRefusedWrite(
   pod: string,

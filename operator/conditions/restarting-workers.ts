@@ -1,7 +1,7 @@
 // Notes in the `Ready` condition of a WorkerPool that a worker keeps exiting. Such a pod is ready most of the time, so
 // it is no crash loop for Kubernetes, but its pool falls behind as if it were too small.
-import { reportCause } from '#core/why/status-causes.ts';
-import { pluralize } from '#core/why/why.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
 

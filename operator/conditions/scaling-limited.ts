@@ -1,8 +1,8 @@
 // Computes the `ScalingLimited` condition of a WorkerPool from the autoscaler's decision.
-import type { ScalingLimit, ScalingSpec, ScalingVerdict, WindowState } from '#core/scaling/decide-replicas.ts';
-import type { ScalerIdentity } from '#core/scaling/other-scaler.ts';
-import type { ScaleInWait } from '#core/scaling/scale-in.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import type { ScalingLimit, ScalingSpec, ScalingVerdict, WindowState } from '#core/pools/scaling/decide-replicas.ts';
+import type { ScalerIdentity } from '#core/pools/scaling/other-scaler.ts';
+import type { ScaleInWait } from '#core/pools/scaling/scale-in.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import type { Verdict } from './condition-list.ts';
 
 export interface ScalingFacts {

@@ -3,7 +3,7 @@
 import { describeUnsafeSettings, type Concerns } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
 import type { SettingsSafeReason } from '#core/resources/reasons.ts';
-import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/routing/route-table.ts';
+import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/queues/routing/route-table.ts';
 import type { Verdict } from './condition-list.ts';
 
 export type { Concerns };

@@ -1,8 +1,8 @@
 // Computes the `Ready` condition of a TaskQueue. Problems that stop its tasks make it `False`. Warnings, such as a
 // missing WorkerPool, leave it `True` and change the reason and message.
 import type { TaskQueueReason } from '#core/resources/reasons.ts';
-import type { RouteConflict } from '#core/routing/route-conflicts.ts';
-import { queueOutageText, type QueueOutage } from '#core/why/queues/unavailable-queue.ts';
+import type { RouteConflict } from '#core/queues/routing/route-conflicts.ts';
+import { queueOutageText, type QueueOutage } from '#core/reports/why/queues/unavailable-queue.ts';
 import type { Verdict } from './condition-list.ts';
 import type { KeyRulesProblem } from './keyed-queue-problems.ts';
 

@@ -2,8 +2,8 @@
 import { formatRabbitServer } from '#core/connection/amqp-address.ts';
 import type { Connection } from '#core/connection/connection.ts';
 import { formatRedisServer } from '#core/connection/redis-address.ts';
-import { pluralize, type CauseReport } from '#core/why/why.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { pluralize, type CauseReport } from '#core/reports/why/why.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { formatConditionTime } from './condition-list.ts';
 
 export interface UnresponsivePod {

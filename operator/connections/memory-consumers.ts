@@ -4,7 +4,7 @@
 /** Redis keys that are reported together as one consumer of memory. */
 
 import { formatRedisServer } from '#core/connection/redis-address.ts';
-import { pluralize } from '#core/why/why.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';

@@ -2,7 +2,7 @@
 // object keys, with retries, delayed requeues and metrics.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
-import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry, type Telemetry } from '#core/reports/telemetry/telemetry.ts';
 import { processTimers } from '#io/process-timers.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { nameOf } from '#io/kube/object.ts';

@@ -1,5 +1,5 @@
 // Tells the worker of a pool with NVIDIA GPUs to check and measure them.
-import { gpuVariable, type GpuSettings } from '#core/gpus/gpu-report.ts';
+import { gpuVariable, type GpuSettings } from '#core/pools/gpu-report.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { DesiredDeployment } from './deployment.ts';
 import { isNvidia } from './devices.ts';

@@ -1,6 +1,6 @@
 // Adds the readiness probe to the pods of TypeScript pools.
 import type { V1Probe } from '@kubernetes/client-node';
-import { readinessHeader } from '#core/execution/readiness-header.ts';
+import { readinessHeader } from '#core/tasks/execution/readiness-header.ts';
 import type { DesiredDeployment } from './deployment.ts';
 import type { Desired } from './desired.ts';
 import { healthRequest } from './runtimes/typescript.ts';

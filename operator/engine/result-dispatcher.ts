@@ -3,8 +3,8 @@
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { decodeResultMeta, isFinalResult } from '#core/celery/results/result-meta.ts';
-import { observeResult, observeUnreadable, type ObservedResult } from '#core/workflow/decide/observe-result.ts';
-import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
+import { observeResult, observeUnreadable, type ObservedResult } from '#core/runs/workflow/decide/observe-result.ts';
+import { resultLimitOf } from '#core/runs/workflow/decide/result-limit.ts';
 import type { ResultSubscription } from '#io/results/result-store.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
 import type { RunDriver } from './driver/run-driver.ts';

@@ -4,8 +4,8 @@
 import { clockLimits } from '#core/base/cluster-time.ts';
 import { defined } from '#core/base/defined.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
-import type { Plan } from '#core/canvas/plan.ts';
-import type { StoredRun, RunHead } from '#core/workflow/state/advance.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import type { StoredRun, RunHead } from '#core/runs/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { findOrCreateRun } from './recovery/find-or-create-run.ts';
 import { ClientRevokes } from './client-ids/client-revokes.ts';

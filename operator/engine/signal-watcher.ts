@@ -2,7 +2,7 @@
 // depend on the number of waiting runs: it polls one set in Redis, and checks single runs in turn for what that missed.
 
 import { errorText } from '#core/base/error-text.ts';
-import type { RunHead } from '#core/workflow/state/advance.ts';
+import type { RunHead } from '#core/runs/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { RunPorts } from './ports/run-ports.ts';
 

@@ -1,12 +1,12 @@
 // Looks up what the task result cache has for the unfinished steps of a run, and for how long. Predictive scaling
 // (`startAhead`) uses this to avoid starting pods for steps that will be cache hits.
-import type { CacheEntryMetadata } from '#core/cache/cache-entry.ts';
-import { argumentSourcesOf } from '#core/cache/call-sources.ts';
-import { acceptsRelease } from '#core/cache/entry-release.ts';
-import type { CacheOutlook } from '#core/scaling/ahead/expected-cache-miss.ts';
-import { isDone, isOver } from '#core/workflow/evaluate/element-state.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { outermostOf } from '#core/canvas/prerequisites.ts';
+import type { CacheEntryMetadata } from '#core/tasks/cache/cache-entry.ts';
+import { argumentSourcesOf } from '#core/tasks/cache/call-sources.ts';
+import { acceptsRelease } from '#core/tasks/cache/entry-release.ts';
+import type { CacheOutlook } from '#core/pools/scaling/ahead/expected-cache-miss.ts';
+import { isDone, isOver } from '#core/runs/workflow/evaluate/element-state.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { outermostOf } from '#core/runs/canvas/prerequisites.ts';
 import { keysOf, type CachedTask, type KeyedRun } from '../engine/cache/call-keys.ts';
 import { servingCodeOf } from '../engine/cache/usable-entries.ts';
 import type { RunsCache } from '../engine/ports/run-ports.ts';

@@ -1,7 +1,7 @@
 // Forecasts work from the messages that wait for their countdown or eta in the broker's schedule, so that pools with
 // `startAhead` can start pods before they become due.
 import { hashFraction } from '#core/base/hash-fraction.ts';
-import { queueKey, type ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
+import { queueKey, type ExpectedWork } from '#core/pools/scaling/ahead/expected-work.ts';
 import type { UpcomingMessages } from '#io/brokers/schedule.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';

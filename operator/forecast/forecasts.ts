@@ -3,11 +3,16 @@
 // changes.
 import { parseDurationMs } from '#core/base/duration.ts';
 import { hashFraction } from '#core/base/hash-fraction.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { queueKey, type EndingWork, type ExpectedWork, type Forecast } from '#core/scaling/ahead/expected-work.ts';
-import { expiringLimitMsOf, startsForExpiring, wouldExpire } from '#core/scaling/ahead/expiring-work.ts';
-import { typicalStartMs } from '#core/scaling/pod-start-time.ts';
+import {
+  queueKey,
+  type EndingWork,
+  type ExpectedWork,
+  type Forecast,
+} from '#core/pools/scaling/ahead/expected-work.ts';
+import { expiringLimitMsOf, startsForExpiring, wouldExpire } from '#core/pools/scaling/ahead/expiring-work.ts';
+import { typicalStartMs } from '#core/pools/scaling/pod-start-time.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { beatConditionType } from '../conditions/beat-sending.ts';
 import type { ControllerDeps } from '../controllers/controller-deps.ts';

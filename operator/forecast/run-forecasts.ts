@@ -1,11 +1,11 @@
 // Caches the forecast of each live run (which tasks become due when), for pools with `startAhead`. Computing a forecast
 // scans all tasks of a run, so it is repeated only when the run has changed or the forecast has expired.
-import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import { stepTimesIn, type PastTimes } from '#core/history/expected-end.ts';
-import type { CacheOutlook } from '#core/scaling/ahead/expected-cache-miss.ts';
-import { noForecast, queueKey, type Forecast } from '#core/scaling/ahead/expected-work.ts';
-import { forecastRun, type RunForecast } from '#core/scaling/ahead/forecast-run.ts';
-import { slotBytes, tickMs } from '#core/workflow/state/slots.ts';
+import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
+import { stepTimesIn, type PastTimes } from '#core/runs/history/expected-end.ts';
+import type { CacheOutlook } from '#core/pools/scaling/ahead/expected-cache-miss.ts';
+import { noForecast, queueKey, type Forecast } from '#core/pools/scaling/ahead/expected-work.ts';
+import { forecastRun, type RunForecast } from '#core/pools/scaling/ahead/forecast-run.ts';
+import { slotBytes, tickMs } from '#core/runs/workflow/state/slots.ts';
 import type { RunHistory } from '../reporting/history/run-history.ts';
 import type { RunDriver } from '../engine/driver/run-driver.ts';
 import { isPaused } from '../engine/ports/paused-run.ts';

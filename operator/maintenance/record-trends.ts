@@ -8,8 +8,8 @@ import {
   aggregateSamples,
   type Measure,
   type Sample,
-} from '#core/trends/measures.ts';
-import { minuteMs } from '#core/trends/trend-codec.ts';
+} from '#core/reports/trend-measures.ts';
+import { minuteMs } from '#core/reports/trend-codec.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { servingGroup } from '../observed/object-groups.ts';

@@ -1,12 +1,12 @@
 // The migration that moves the live worker-driven runs of format 4 to the engine, as fast as the engine has capacity for
 // them. Until then `io/compat/` reads them.
-import type { Canvas } from '#core/canvas/element.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Canvas } from '#core/runs/canvas/element.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import type { StoredWithPlan } from '#core/worker-driven-runs/stored-status.ts';
-import { recoveredRun } from '#core/workflow/recovery/recover.ts';
-import { ticksSince } from '#core/workflow/state/slots.ts';
+import type { StoredWithPlan } from '#core/runs/worker-driven/stored-status.ts';
+import { recoveredRun } from '#core/runs/workflow/recovery/recover.ts';
+import { ticksSince } from '#core/runs/workflow/state/slots.ts';
 import { unpackSentCanvas } from '#io/compression/packed-canvas.ts';
 import { parseCanvasRun } from '#io/canvas-runs/canvas-run-codec.ts';
 import {

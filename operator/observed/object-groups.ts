@@ -8,8 +8,8 @@ import { awaitedTemplatesOf, type CachedSchedule, type CachedWorkflow } from '#c
 import type { KeyLocation } from '#core/resources/task-queue/queue-claim.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { conflictKeyOf } from '#core/routing/route-conflicts.ts';
-import { contenderOf, limitIdOf } from '#core/workflow/admission/limit-queue.ts';
+import { conflictKeyOf } from '#core/queues/routing/route-conflicts.ts';
+import { contenderOf, limitIdOf } from '#core/runs/workflow/admission/limit-queue.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 
 export function workflowGroups(workflow: CachedWorkflow): readonly string[] {

@@ -3,7 +3,7 @@
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import type { PoolProblem } from '../conditions/pool-ready-facts.ts';
 import type { ConnectionRef } from '../connections/connection-state.ts';
 import { wireNameOf } from './task-queues.ts';

@@ -1,6 +1,6 @@
 // Finds which container images run the tasks of a TaskQueue. The result cache uses them to tell which image has
 // computed a result.
-import { podNameOf } from '#core/attempts/event-batch.ts';
+import { podNameOf } from '#core/tasks/attempts/event-batch.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { imageOf, type WorkerGroupDeps } from './workers/worker-groups.ts';

@@ -12,7 +12,7 @@ import { poolLabel, workerSelector } from '#core/resources/worker-pool/worker-la
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import type { Telemetry } from '#core/telemetry/telemetry.ts';
+import type { Telemetry } from '#core/reports/telemetry/telemetry.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { Reflector } from '#io/kube/reflector.ts';

@@ -1,9 +1,9 @@
 // Lookups and accessors for TaskQueues in the watch cache. A queue's wire name is its name in the broker:
 // `spec.queueName`, or by default the name of the TaskQueue.
-import { mergeNamespaceGroups } from '#core/partitions/assign-namespaces.ts';
+import { mergeNamespaceGroups } from '#core/resources/assign-namespaces.ts';
 import { largeValueThresholdOf } from '#core/resources/task-queue/large-values.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import type { RoutedQueue } from '#core/routing/route-table.ts';
+import type { RoutedQueue } from '#core/queues/routing/route-table.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Config } from '../config.ts';
 import { queueRefusalOf, type ConnectionRef, type OpenConnection } from '../connections/connection-state.ts';

@@ -26,15 +26,15 @@ import {
   type TrimmedTemplate,
   type TrimmedWorkflow,
 } from '#core/resources/trimmed.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { gitopsKeys } from '#core/resources/gitops-owner.ts';
 import { ranAnnotation, restoreLabel } from '#core/resources/workflow/restored-workflow.ts';
 import type { StatusCost } from '#core/resources/workflow/cost.ts';
 import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { backfillAnnotation, scheduledForAnnotation } from '#core/schedules/scheduled-run.ts';
-import { hasStarted, limitOf } from '#core/workflow/admission/limit-queue.ts';
+import { backfillAnnotation, scheduledForAnnotation } from '#core/runs/schedules/scheduled-run.ts';
+import { hasStarted, limitOf } from '#core/runs/workflow/admission/limit-queue.ts';
 import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 
 /** With the indexes and the state of controllers, an object of this heap size takes less than 8 KB. */

@@ -6,8 +6,8 @@ import {
   rebalancePartitions,
   withoutOperators,
   type NamespaceDemand,
-} from '#core/partitions/assign-namespaces.ts';
-import { completeMoves, noOperator, ownedBy, withMoves, type Partitions } from '#core/partitions/partitions.ts';
+} from '#core/resources/assign-namespaces.ts';
+import { completeMoves, noOperator, ownedBy, withMoves, type Partitions } from '#core/resources/partitions.ts';
 import type { SharedLease } from '#io/kube/shared-lease.ts';
 import { leaseTimes } from '../control/leader-election.ts';
 import type { LocalPartition } from './local-partition.ts';

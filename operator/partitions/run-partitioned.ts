@@ -2,7 +2,7 @@
 // namespace to one replica, and each replica leads in its own partition.
 import type { Log } from '#core/base/log.ts';
 import type { Timers } from '#core/base/timers.ts';
-import { mergeNamespaceGroups, type NamespaceDemand } from '#core/partitions/assign-namespaces.ts';
+import { mergeNamespaceGroups, type NamespaceDemand } from '#core/resources/assign-namespaces.ts';
 import { SharedLease, type SharedLeaseOptions } from '#io/kube/shared-lease.ts';
 import type { Config } from '../config.ts';
 import { leaseTimes, runLeaderElection } from '../control/leader-election.ts';

@@ -1,9 +1,9 @@
 // Maintains in Redis, for each TaskQueue that takes canvases, the rule that lets clients send small canvases straight
-// to their workers, bypassing the operator (`core/worker-driven-runs/direct-rule.ts`).
+// to their workers, bypassing the operator (`core/runs/worker-driven/direct-rule.ts`).
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { isSameServer } from '#core/connection/redis-address.ts';
-import type { DeclaredOptions } from '#core/from-celery/app/declared-options.ts';
+import type { DeclaredOptions } from '#core/runs/from-celery/app/declared-options.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RecordStore, StoredRule } from '#io/worker-driven-runs/record-store.ts';

@@ -4,20 +4,20 @@
 import { parseDurationMs } from '#core/base/duration.ts';
 import { runOutcomeTtlSeconds } from '#core/celery/results/result-expiry.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';
-import { mayShowCost } from '#core/cost/run-cost.ts';
-import { encodeCanvasOutcome } from '#core/from-celery/canvas-state.ts';
+import { mayShowCost } from '#core/reports/cost/run-cost.ts';
+import { encodeCanvasOutcome } from '#core/runs/from-celery/canvas-state.ts';
 import { canvasDefaults } from '#core/resources/task-queue/queue-canvases.ts';
-import { HistorySample } from '#core/worker-driven-runs/history-sample.ts';
+import { HistorySample } from '#core/runs/worker-driven/history-sample.ts';
 import {
   encodedIdOf,
   finalSteps,
   lastClaimAtMs,
   RESULT_DEADLINE_MS,
   surplusResultIds,
-} from '#core/worker-driven-runs/run-record.ts';
-import type { RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import type { StepObservation } from '#core/worker-driven-runs/recorded-state.ts';
-import { identityOf, viewOf } from '#core/worker-driven-runs/stored-status.ts';
+} from '#core/runs/worker-driven/run-record.ts';
+import type { RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import type { StepObservation } from '#core/runs/worker-driven/recorded-state.ts';
+import { identityOf, viewOf } from '#core/runs/worker-driven/stored-status.ts';
 import type { ResultWrite } from '#io/results/result-store.ts';
 import { showsResult } from '../controllers/workflow/workflow-settings.ts';
 import type { EndedWorkflow } from '../reporting/history/run-history.ts';

@@ -2,8 +2,8 @@
 // connection's workers are busy. A takeover costs as much as dozens of successful runs, and nobody waits for that of a
 // chain whose workers have already stored its failure. Such runs wait in the engine's backlog in Redis.
 import { statusOf } from '#core/celery/results/result-meta.ts';
-import { mayPostponeTakeover } from '#core/worker-driven-runs/audit-verdict.ts';
-import { lastClaimAtMs, stepsInFlight, type RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import { mayPostponeTakeover } from '#core/runs/worker-driven/audit-verdict.ts';
+import { lastClaimAtMs, stepsInFlight, type RunRecord } from '#core/runs/worker-driven/run-record.ts';
 import type { BacklogEntry, RecordPoll } from '#io/worker-driven-runs/record-store.ts';
 import type { AuditScope } from './audit-scope.ts';
 import { ENDING } from './engine-capacity.ts';

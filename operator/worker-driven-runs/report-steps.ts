@@ -2,11 +2,11 @@
 // step), as the engine does for the runs that it drives.
 import { run48Of } from '#core/base/task-id.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { encodedIdOf, isSent, sentAtMsOf, type RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import type { StoredWithPlan } from '#core/worker-driven-runs/stored-status.ts';
-import { errorTypeOfTask } from '#core/telemetry/error-types.ts';
-import { taskOutcomeOf } from '#core/telemetry/telemetry.ts';
-import { readSlot } from '#core/workflow/state/slots.ts';
+import { encodedIdOf, isSent, sentAtMsOf, type RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import type { StoredWithPlan } from '#core/runs/worker-driven/stored-status.ts';
+import { errorTypeOfTask } from '#core/reports/telemetry/error-types.ts';
+import { taskOutcomeOf } from '#core/reports/telemetry/telemetry.ts';
+import { readSlot } from '#core/runs/workflow/state/slots.ts';
 import { settingsOf } from '../controllers/workflow/workflow-settings.ts';
 import { wireNameOf } from '../observed/task-queues.ts';
 import type { RunPorts } from '../engine/ports/run-ports.ts';

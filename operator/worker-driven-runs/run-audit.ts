@@ -7,8 +7,8 @@
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { backlogQueueOf, auditRecord, type RecordVerdict } from '#core/worker-driven-runs/audit-verdict.ts';
-import type { RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import { backlogQueueOf, auditRecord, type RecordVerdict } from '#core/runs/worker-driven/audit-verdict.ts';
+import type { RunRecord } from '#core/runs/worker-driven/run-record.ts';
 import type { BacklogEntry, RecordPoll, RecordCounts } from '#io/worker-driven-runs/record-store.ts';
 import { workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import { sentCanvasOf } from '../canvas-intake/canvas-workflow.ts';

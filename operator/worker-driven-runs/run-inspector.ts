@@ -1,15 +1,15 @@
 // Inspects the steps in flight of worker-driven runs (small canvases whose workers send each next step) that have
 // lasted for a while, on behalf of `RunAudit`. It finds the runs that have stalled, adds up how long each has had a
 // task running, and stores their progress for clients.
-import { decodeAttemptEvent } from '#core/attempts/attempt-event.ts';
+import { decodeAttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { latestAttemptEventIdOf, run48Of } from '#core/base/task-id.ts';
 import { mayHaveEnded } from '#core/celery/results/result-meta.ts';
-import { encodeProgressFromCounts } from '#core/from-celery/canvas-state.ts';
-import { auditStep, type StepEvidence } from '#core/worker-driven-runs/audit-verdict.ts';
-import { encodedIdOf, hasSucceeded, isSent, stepsInFlight, wireIdOf } from '#core/worker-driven-runs/run-record.ts';
-import { RESULT_DEADLINE_MS, type RecordedStep, type RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import { encodeProgressFromCounts } from '#core/runs/from-celery/canvas-state.ts';
+import { auditStep, type StepEvidence } from '#core/runs/worker-driven/audit-verdict.ts';
+import { encodedIdOf, hasSucceeded, isSent, stepsInFlight, wireIdOf } from '#core/runs/worker-driven/run-record.ts';
+import { RESULT_DEADLINE_MS, type RecordedStep, type RunRecord } from '#core/runs/worker-driven/run-record.ts';
 import type { ResultWrite } from '#io/results/result-store.ts';
 import type { AuditScope } from './audit-scope.ts';
 

@@ -3,22 +3,22 @@
 // replaces the record with an ordinary CanvasRun (a run without a Workflow object). Each step may be repeated after a
 // crash.
 import { stringifyJson, parseJson } from '#core/base/json-text.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { failedChordsOf, type FailedChord } from '#core/worker-driven-runs/recorded-state.ts';
+import { failedChordsOf, type FailedChord } from '#core/runs/worker-driven/recorded-state.ts';
 import {
   encodedIdOf,
   isRecordComplete,
   isSent,
   lastClaimAtMs,
   RESULT_DEADLINE_MS,
-} from '#core/worker-driven-runs/run-record.ts';
-import type { RecordedStep, RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import { statusOfStored, type StoredWithPlan } from '#core/worker-driven-runs/stored-status.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
+} from '#core/runs/worker-driven/run-record.ts';
+import type { RecordedStep, RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import { statusOfStored, type StoredWithPlan } from '#core/runs/worker-driven/stored-status.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import { encodeCheckpoint } from '#core/runs/workflow/recovery/checkpoint.ts';
 import { digestOf } from '../controllers/workflow/workflow-plan.ts';
 import { isLive, showsResult } from '../controllers/workflow/workflow-settings.ts';
 import { withSpec, withPromotionRequested } from '../canvas-runs/run-updates.ts';

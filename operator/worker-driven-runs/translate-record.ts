@@ -1,12 +1,12 @@
 // Converts the Redis record of a worker-driven run (a small canvas whose workers send each next step) into the Workflow
 // that it would have, with its plan and its state. The operator uses this to move the run to the engine and for the
 // history, and the data API to show the run.
-import { decodeAttemptEvent } from '#core/attempts/attempt-event.ts';
+import { decodeAttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { StoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
@@ -16,12 +16,12 @@ import {
   type RecordedState,
   type RecordEvidence,
   type StepObservation,
-} from '#core/worker-driven-runs/recorded-state.ts';
-import { encodedIdOf, finalSteps, lastClaimAtMs, wireIdOf } from '#core/worker-driven-runs/run-record.ts';
-import type { RecordedStep, RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import { statusOfStored, type StoredWithPlan } from '#core/worker-driven-runs/stored-status.ts';
-import { observeResult } from '#core/workflow/decide/observe-result.ts';
-import { isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
+} from '#core/runs/worker-driven/recorded-state.ts';
+import { encodedIdOf, finalSteps, lastClaimAtMs, wireIdOf } from '#core/runs/worker-driven/run-record.ts';
+import type { RecordedStep, RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import { statusOfStored, type StoredWithPlan } from '#core/runs/worker-driven/stored-status.ts';
+import { observeResult } from '#core/runs/workflow/decide/observe-result.ts';
+import { isAttemptActive } from '#core/runs/workflow/decide/observe-attempt-event.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { runNumberIn } from '#io/worker-driven-runs/run-names.ts';
 import { withName } from '../canvas-intake/canvas-workflow.ts';

@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import type { WorkerDrivenQueue } from '#core/worker-driven-runs/direct-rule.ts';
+import type { WorkerDrivenQueue } from '#core/runs/worker-driven/direct-rule.ts';
 import { queuesWithOwnResults } from '../observed/app-result-backend.ts';
 import { dependsOnOrder } from '../observed/canvas-bursts.ts';
 import { appOf } from '../observed/pool-apps.ts';

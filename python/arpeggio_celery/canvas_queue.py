@@ -25,12 +25,12 @@ from .unread import UnreadWatch
 from .unsupported import UnsupportedCanvas
 
 RUN_TASK = 'arpeggio.run'
-# See `core/from-celery/reused-id.ts`.
+# See `core/runs/from-celery/reused-id.ts`.
 SEND_ID_HEADER = 'arpeggio_send_id'
 # See `core/celery/results/result-expiry.ts`.
 # This is a header because an older operator would reject an unknown run setting.
 EXPIRES_HEADER = 'arpeggio_result_expires'
-# `kubectl arpeggio leave` relies on this (`CLIENT_CACHE_MS` in `core/from-celery/leaving.ts`).
+# `kubectl arpeggio leave` relies on this (`CLIENT_CACHE_MS` in `core/runs/from-celery/leaving.ts`).
 CHECK_INTERVAL_SECONDS = 5
 # During a memory or disk alarm, RabbitMQ does not answer a connection that has published.
 ROUTING_CHECK_TIMEOUT_SECONDS = 1

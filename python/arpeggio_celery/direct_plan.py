@@ -1,6 +1,6 @@
 """Decides whether workers can drive a canvas without the operator, and numbers its tasks as the operator's plan will.
 
-`Sender` calls `plan_of`. The rules are those of `stages.ts` and `choose-driver.ts` in `core/worker-driven-runs/`. A
+`Sender` calls `plan_of`. The rules are those of `stages.ts` and `choose-driver.ts` in `core/runs/worker-driven/`. A
 canvas that the operator might reject or correct goes to the operator, so that the caller gets the same result either
 way.
 """
@@ -103,7 +103,7 @@ def _indexes_of(steps: Steps) -> dict[Call, int] | None:
                 indexes[each] = count
                 count += 1
             count += len(call.errbacks)
-        # A header gets a copy of each errback of its body (`core/from-celery/relocate-errbacks.ts`).
+        # A header gets a copy of each errback of its body (`core/runs/from-celery/relocate-errbacks.ts`).
         body = steps[at + 1] if isinstance(step, Group) and at + 1 < len(steps) else None
         count += len(body.errbacks) if isinstance(body, Call) else 0
     return indexes if count <= shared.MAX_ELEMENTS else None

@@ -1,6 +1,6 @@
 """Reads from Redis the rule that lets a client send a canvas straight to its tasks' queues, bypassing the operator.
 
-The operator publishes the rule (`core/worker-driven-runs/direct-rule.ts`), and `DirectSender` caches it. Without a
+The operator publishes the rule (`core/runs/worker-driven/direct-rule.ts`), and `DirectSender` caches it. Without a
 rule, every canvas goes to the operator. The same hash says whether the TaskQueue has `spec.leaving`.
 """
 
@@ -79,7 +79,7 @@ def has_canvas_rules(app: Celery, connection: Connection, queue: str) -> bool:
 
 
 def takes_canvases(queue_rules: bytes | None) -> bool:
-    """Reads a value of `QUEUE_RULES_KEY` (`encodeTrafficRules` in `core/traffic/traffic-rules.ts`)."""
+    """Reads a value of `QUEUE_RULES_KEY` (`encodeTrafficRules` in `core/queues/traffic/traffic-rules.ts`)."""
     return len((queue_rules or b'').split()) > CANVASES_FIELD
 
 

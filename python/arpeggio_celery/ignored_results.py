@@ -29,7 +29,7 @@ def is_ignored(task: Task | None, request: Context) -> bool:
 
 
 def is_passed_on(follows: Mapping[str, Any]) -> bool:
-    """Whether another step gets the value, by the header of `core/workflow/publish/follows-header.ts`."""
+    """Whether another step gets the value, by the header of `core/runs/workflow/publish/follows-header.ts`."""
     return bool(follows.get('is_read', follows))
 
 

@@ -1,7 +1,7 @@
 """Builds the Celery message of a prepared signature, whose routing and options are already final.
 
 The client uses it for the first steps of a canvas whose workers send each next step, and the launcher (Arpeggio's code
-in a Celery worker) for the later ones. `core/worker-driven-runs/native-messages.ts` describes the format.
+in a Celery worker) for the later ones. `core/runs/worker-driven/native-messages.ts` describes the format.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Builds a worker-driven run: a small canvas whose workers send each next step, as in Celery.
 
 `DirectSender` gets two things from here: the signatures of the first steps, which carry all later ones, and the list of
-steps for the run's record in Redis. `native-messages.ts` and `run-record.ts` in `core/worker-driven-runs/` describe
+steps for the run's record in Redis. `native-messages.ts` and `run-record.ts` in `core/runs/worker-driven/` describe
 both.
 """
 

@@ -2,7 +2,7 @@
 exception and traceback.
 
 The operator sends an errback as a task of its own, or inside a carrier: a message that makes an unmodified worker call
-it (`core/workflow/publish/errback-message.ts`). These wrappers rebuild Celery's objects from either form.
+it (`core/runs/workflow/publish/errback-message.ts`). These wrappers rebuild Celery's objects from either form.
 """
 
 from __future__ import annotations

@@ -33,7 +33,7 @@ class Pod:
         # CELERY_RESULT_BACKEND of `envFrom` or a followed Deployment. Without one, the reference stays unexpanded.
         self.results_url_of_app = env.get('ARPEGGIO_APP_RESULT_BACKEND', '').replace('$(CELERY_RESULT_BACKEND)', '')
         self.ejection: dict[str, Any] = json.loads(env.get('ARPEGGIO_EJECTION') or '{}')
-        # `GpuSettings` of `core/gpus/gpu-report.ts`. Empty if the worker leaves GPUs alone.
+        # `GpuSettings` of `core/pools/gpu-report.ts`. Empty if the worker leaves GPUs alone.
         self.gpus: dict[str, Any] = json.loads(env.get('ARPEGGIO_GPUS') or '{}')
         self.fails_on_startup_error = bool(self.options.get('failOnStartupError'))
         self.keep_logs = env.get('ARPEGGIO_KEEP_LOGS')

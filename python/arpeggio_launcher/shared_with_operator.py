@@ -273,7 +273,7 @@ VOLUME_TROUBLES = {
     },
 }
 
-# The record of attempts (core/attempts/attempt-event.ts). Its keys stand below the prefix of the results.
+# The record of attempts (core/tasks/attempts/attempt-event.ts). Its keys stand below the prefix of the results.
 RECORD_KEY = "arp:record"
 RECORD_BYTES_KEY = "arp:record:bytes"
 RESULT_KEY = "celery-task-meta-"
@@ -315,14 +315,14 @@ MAX_TRACEBACKS_OF_KIND = 10
 MAX_EVENTS_IN_BATCH = 500
 MAX_WAITING_EVENTS = 20000
 
-# batches of single calls (core/traffic/ignored-headers.ts)
+# batches of single calls (core/queues/traffic/ignored-headers.ts)
 BATCH_HEADER = "arpeggio_batch"
 PROTOCOL_HEADERS = ["lang","task","id","shadow","eta","expires","group","group_index","retries","timelimit","root_id","parent_id","argsrepr","kwargsrepr","origin","ignore_result","replaced_task_nesting","stamped_headers","compression","redelivered","periodic_task_name","meth","chord","chain","callbacks","errbacks","reply_to","delivery_info","hostname","time_limit","soft_time_limit"]
 NESTING_HEADERS = ["stamps","headers"]
 CONTEXT_HEADERS = ["baggage","__django_structlog__"]
 IGNORED_HEADERS = ["arpeggio_*","x_arpeggio_*","x_death","x_first_death_*","x_last_death_*","x_delivery_count","x_acquired_count","x_delay","traceparent","tracestate","b3","x_b3_*","sentry_*","x_datadog_*","uber_trace_id","ot_tracer_*","x_amzn_trace_id","x_cloud_trace_context","newrelic","x_newrelic_*","elasticapm","elastic_apm_traceparent","x_instana_*","x_dynatrace","sw8*","request_id","x_request_id","correlation_id","x_correlation_id","celery_parent_id","baggage.sentry_*","baggage.llmobs.*","baggage.session.id","baggage.request_id","baggage.correlation_id","__django_structlog__.request_id","__django_structlog__.correlation_id","__django_structlog__.ip","__django_structlog__.task_id","__django_structlog__.parent_task_id","__django_structlog__.command_id","__django_structlog__.parent_command_id"]
 
-# GPUs (core/gpus/)
+# GPUs (core/pools/)
 GKE_DRIVER_FOLDER = "/usr/local/nvidia"
 GPU_REFUSAL_REASON = "GpuUnusable"
 GPU_TIMES = {
@@ -337,7 +337,7 @@ GPU_SAMPLE_LIMITS = {
 GPU_OUT_OF_MEMORY = "(CUDA|HIP|XPU|MPS backend|CUDA error:|CUDA failure 2:|cudaErrorMemoryAllocation:) out of memory|CUDA_ERROR_OUT_OF_MEMORY|CU(BLAS|DNN)_STATUS_ALLOC_FAILED|Out of memory (allocating|while trying to allocate) [0-9]|OOM when allocating tensor|Failed to allocate memory for requested buffer|is smaller than requested bytes of"
 MAY_SPLIT_HEADER = "arpeggio_may_split"
 
-# The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.
+# The logs of attempts (core/tasks/logs/stored-log.ts). Their keys stand below the prefix of the results.
 LOG_KEYS = ["arp:logs:{namespace}:texts","arp:logs:{namespace}:index","arp:logs:{namespace}:sizes","arp:logs:{namespace}:ages"]
 MAX_LOG_BYTES = 16384
 LONG_STEP_MS = 10000

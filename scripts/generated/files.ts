@@ -2,7 +2,7 @@
 // and the constants shared with Python.
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
-import { helmManagerPrefixes } from '#core/releases/workflow-sender.ts';
+import { helmManagerPrefixes } from '#core/pools/releases/workflow-sender.ts';
 import { resourceKinds, resourceNames, type ResourceKind } from '#core/resources/api-group.ts';
 import { buildCustomResourceDefinition, buildObjectSchema } from '#core/resources/crd/custom-resource-definition.ts';
 import { findStructuralViolations } from '#core/resources/crd/structural-violations.ts';

@@ -1,15 +1,21 @@
 // Generates the Python module with the constants that the launcher of Celery workers shares with the TypeScript code:
 // Redis keys, message headers, limits and Lua scripts. Each value is thereby defined only once.
-import { outlineLimits } from '#core/attempts/jobs/canvas-links.ts';
+import { outlineLimits } from '#core/tasks/attempts/jobs/canvas-links.ts';
 import { clockLimits } from '#core/base/cluster-time.ts';
-import { eventTtlMs, eventLimits, eventTimes, interruptedError, replacesHeader } from '#core/attempts/attempt-event.ts';
-import { healthReportLimits } from '#core/attempts/ejection.ts';
-import { openPartsKey, partRanSuffix } from '#core/attempts/open-parts.ts';
+import {
+  eventTtlMs,
+  eventLimits,
+  eventTimes,
+  interruptedError,
+  replacesHeader,
+} from '#core/tasks/attempts/attempt-event.ts';
+import { healthReportLimits } from '#core/tasks/attempts/ejection.ts';
+import { openPartsKey, partRanSuffix } from '#core/tasks/attempts/open-parts.ts';
 import { addedField, clearedField, followsHeader } from '#core/celery/headers/continuation-placeholders.ts';
 import { awsDomains, defaultAwsDomain } from '#core/connection/aws-hosts.ts';
 import { noIdentityMessage, issuerErrorAdvice, renewKeysBeforeMs } from '#core/connection/pod-identity.ts';
 import { TEMPORARY_REFUSAL_PATTERN } from '#core/connection/temporary-refusals.ts';
-import { earlyAckMarker, forbiddenByApp } from '#core/workflow/state/runs-once.ts';
+import { earlyAckMarker, forbiddenByApp } from '#core/runs/workflow/state/runs-once.ts';
 import { limits } from '#core/base/limits.ts';
 import { republishedHeader, routedHeader } from '#core/celery/amqp-message.ts';
 import { binaryHeader, defaultTensorKey } from '#core/celery/values/binary-value.ts';
@@ -42,16 +48,21 @@ import { mayRetryHeader, stepIdHeader } from '#core/celery/headers/step-id-heade
 import * as message from '#core/celery/task-message.ts';
 import * as refusals from '#core/connection/value-store-errors.ts';
 import { valueVolumePath, volumeErrorAdvice } from '#core/connection/value-volume.ts';
-import { refusalReport } from '#core/execution/refused-write.ts';
-import { resultsPing } from '#core/execution/results-ping.ts';
-import { routeAttribute } from '#core/from-celery/app/declared-options.ts';
-import { gkeDriverFolder, gpuRefusalReason, gpuTimes } from '#core/gpus/gpu-report.ts';
-import { gpuSampleLimits } from '#core/gpus/gpu-use.ts';
-import { gpuOutOfMemory, maySplitHeader } from '#core/gpus/out-of-memory.ts';
-import { logLimits } from '#core/logs/stored-log.ts';
-import { contextHeaders, ignoredHeaders, nestingHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
-import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/worker-driven-runs/one-trip-step.ts';
-import { canvasHeader } from '#core/worker-driven-runs/step-claim.ts';
+import { refusalReport } from '#core/tasks/execution/refused-write.ts';
+import { resultsPing } from '#core/tasks/execution/results-ping.ts';
+import { routeAttribute } from '#core/runs/from-celery/app/declared-options.ts';
+import { gkeDriverFolder, gpuRefusalReason, gpuTimes } from '#core/pools/gpu-report.ts';
+import { gpuSampleLimits } from '#core/pools/gpu-use.ts';
+import { gpuOutOfMemory, maySplitHeader } from '#core/pools/out-of-memory.ts';
+import { logLimits } from '#core/tasks/logs/stored-log.ts';
+import {
+  contextHeaders,
+  ignoredHeaders,
+  nestingHeaders,
+  protocolHeaders,
+} from '#core/queues/traffic/ignored-headers.ts';
+import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/runs/worker-driven/one-trip-step.ts';
+import { canvasHeader } from '#core/runs/worker-driven/step-claim.ts';
 import { attemptEventListBytesKey, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import {
   KILL_MARK_PREFIX,
@@ -63,7 +74,7 @@ import {
 import { etaHoldMs } from '#io/brokers/schedule.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { identityHeaders } from '#io/brokers/rabbitmq/in-flight/call-identity.ts';
-import { deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
+import { deathCauseTimings, unknownCause } from '#core/pools/death-cause.ts';
 import { CAUSE_FIELD_PREFIX } from '#io/brokers/redis/in-flight/death-causes.ts';
 import { LAST_REPORT_MEMBER } from '#io/brokers/redis/in-flight/unacked-sets.ts';
 import { LEASE_MS } from '#io/brokers/redis/redis-lease.ts';
@@ -227,7 +238,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     USUAL_AWS_DOMAIN: defaultAwsDomain,
     VOLUME_TROUBLES: volumeErrorAdvice,
   },
-  'The record of attempts (core/attempts/attempt-event.ts). Its keys stand below the prefix of the results.': {
+  'The record of attempts (core/tasks/attempts/attempt-event.ts). Its keys stand below the prefix of the results.': {
     RECORD_KEY: attemptEventListKey,
     RECORD_BYTES_KEY: attemptEventListBytesKey,
     RESULT_KEY: resultKeyPrefix,
@@ -256,14 +267,14 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     MAX_EVENTS_IN_BATCH: eventLimits.inBatch,
     MAX_WAITING_EVENTS: eventLimits.waiting,
   },
-  'batches of single calls (core/traffic/ignored-headers.ts)': {
+  'batches of single calls (core/queues/traffic/ignored-headers.ts)': {
     BATCH_HEADER: message.batchHeader,
     PROTOCOL_HEADERS: protocolHeaders,
     NESTING_HEADERS: nestingHeaders,
     CONTEXT_HEADERS: contextHeaders,
     IGNORED_HEADERS: ignoredHeaders,
   },
-  'GPUs (core/gpus/)': {
+  'GPUs (core/pools/)': {
     GKE_DRIVER_FOLDER: gkeDriverFolder,
     GPU_REFUSAL_REASON: gpuRefusalReason,
     GPU_TIMES: gpuTimes,
@@ -271,7 +282,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     GPU_OUT_OF_MEMORY: gpuOutOfMemory.source,
     MAY_SPLIT_HEADER: maySplitHeader,
   },
-  'The logs of attempts (core/logs/stored-log.ts). Their keys stand below the prefix of the results.': {
+  'The logs of attempts (core/tasks/logs/stored-log.ts). Their keys stand below the prefix of the results.': {
     LOG_KEYS: logKeys,
     MAX_LOG_BYTES: logLimits.attemptBytes,
     LONG_STEP_MS: logLimits.longStepMs,

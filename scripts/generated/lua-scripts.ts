@@ -3,10 +3,10 @@
 import { clockLimits } from '#core/base/cluster-time.ts';
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { attemptRetention } from '#core/attempts/aggregate/retention-limits.ts';
-import { eventLimits } from '#core/attempts/attempt-event.ts';
-import { ejectionCordon } from '#core/attempts/ejection.ts';
-import { sentinelBatch } from '#core/attempts/event-batch.ts';
+import { attemptRetention } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import { eventLimits } from '#core/tasks/attempts/attempt-event.ts';
+import { ejectionCordon } from '#core/tasks/attempts/ejection.ts';
+import { sentinelBatch } from '#core/tasks/attempts/event-batch.ts';
 import { limits } from '#core/base/limits.ts';
 import { endNumberField } from '#core/celery/results/end-number.ts';
 import { largeListsTask, referenceArgumentsHeader, largeValuesTask, markKey } from '#core/celery/values/large-value.ts';
@@ -20,15 +20,20 @@ import {
 import { unstartedHeader, yieldedHeader } from '#core/celery/headers/redelivery.ts';
 import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
-import { failedReason } from '#core/execution/failed-dead-letter.ts';
-import { markLength } from '#core/queue-contents/entry-name.ts';
-import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#core/queue-contents/list-entry.ts';
-import { logLimits } from '#core/logs/stored-log.ts';
-import { failuresPerDoubt, minFailures } from '#core/release-health/task-outcome.ts';
+import { failedReason } from '#core/tasks/execution/failed-dead-letter.ts';
+import { markLength } from '#core/queues/contents/entry-name.ts';
+import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#core/queues/contents/list-entry.ts';
+import { logLimits } from '#core/tasks/logs/stored-log.ts';
+import { failuresPerDoubt, minFailures } from '#core/pools/releases/task-outcome.ts';
 import { failureLimits } from '#core/resources/worker-pool/release-health.ts';
-import { contextHeaders, ignoredHeaders, nestingHeaders, protocolHeaders } from '#core/traffic/ignored-headers.ts';
-import { EMPTY_KEYED_POLL_MS } from '#core/traffic/key-rules.ts';
-import { CATCH_UP_MS } from '#core/traffic/traffic-rules.ts';
+import {
+  contextHeaders,
+  ignoredHeaders,
+  nestingHeaders,
+  protocolHeaders,
+} from '#core/queues/traffic/ignored-headers.ts';
+import { EMPTY_KEYED_POLL_MS } from '#core/queues/traffic/key-rules.ts';
+import { CATCH_UP_MS } from '#core/queues/traffic/traffic-rules.ts';
 import {
   BrokerKeys,
   DEAD_LETTER_BATCH_SIZE,

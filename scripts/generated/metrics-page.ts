@@ -1,6 +1,6 @@
 // Generates docs/watch/metrics.md, the reference of the operator's Prometheus metrics, from
-// `core/telemetry/metrics.ts`.
-import { metricLabels, metrics } from '#core/telemetry/metrics.ts';
+// `core/reports/telemetry/metrics.ts`.
+import { metricLabels, metrics } from '#core/reports/telemetry/metrics.ts';
 import { buildTable } from './markdown-table.ts';
 
 const introduction = `With \`metrics.enabled\` of the [chart](../../charts/arpeggio/README.md), every pod of the operator serves its metrics for Prometheus at \`/metrics\`, port 8080.
@@ -41,7 +41,7 @@ export function buildMetricsPage(): string {
   ]);
   const labels = Object.entries(metricLabels).map(([name, meaning]) => [`\`${name}\``, meaning]);
   return [
-    '<!-- Made by npm run generate from core/telemetry/metrics.ts; do not edit. -->',
+    '<!-- Made by npm run generate from core/reports/telemetry/metrics.ts; do not edit. -->',
     '# Metrics',
     introduction,
     '## All metrics',

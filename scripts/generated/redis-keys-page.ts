@@ -1,6 +1,6 @@
-// Generates the manual's page of Redis keys from the table in `core/redis-keys/`.
-import { keyFamilies } from '#core/redis-keys/key-families.ts';
-import type { KeyFamily } from '#core/redis-keys/key-family.ts';
+// Generates the manual's page of Redis keys from the table in `core/connection/redis-keys/`.
+import { keyFamilies } from '#core/connection/redis-keys/key-families.ts';
+import type { KeyFamily } from '#core/connection/redis-keys/key-family.ts';
 import { buildTable } from './markdown-table.ts';
 
 const introduction = `This page lists every key that Arpeggio and Celery write to Redis. [Sizing Redis](../operate/redis-sizing.md) has their sizes, and the settings that shorten their lifetimes.
@@ -19,7 +19,7 @@ export function buildRedisKeysPage(): string {
     `## ${title}`,
     buildTable(titles, families.map(rowOf)),
   ]);
-  const header = '<!-- Made by npm run generate from core/redis-keys; do not edit. -->';
+  const header = '<!-- Made by npm run generate from core/connection/redis-keys; do not edit. -->';
   return `${[header, '# Keys in Redis', introduction, ...sections].join('\n\n')}\n`;
 }
 

@@ -3,13 +3,13 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { readyStatuses } from '#core/celery/results/result-meta.ts';
-import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
-import { isFields } from '#core/from-celery/wire-signature.ts';
+import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/runs/from-celery/canvas-state.ts';
+import { isFields } from '#core/runs/from-celery/wire-signature.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { hasEnded } from '#core/why/runs/has-ended.ts';
-import { whyFinalResultIsGone } from '#core/workflow/retention/final-results.ts';
+import { hasEnded } from '#core/reports/why/runs/has-ended.ts';
+import { whyFinalResultIsGone } from '#core/runs/workflow/retention/final-results.ts';
 import { parseStoredResult } from '../parse-stored-result.ts';
 import type { ResultSnapshot } from '../transport.ts';
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { conditionOf } from '#core/why/why.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
 import { openFullCluster, type Cluster } from '../../tools/cluster/cluster.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { buildImages, CELERY_APP_IMAGE, WORKER_IMAGE } from '../../tools/cluster/images.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { runInNewContext } from 'node:vm';
 import type { Redis } from 'ioredis';
 import { queueKeySuffixes, prioritySeparator, queueKey } from '#core/celery/queue-key.ts';
-import { encodeTrafficRules, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules, type TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { celeryCommandsOf } from '#core/celery/command-line/celery-command.ts';
 import { urlVariableOf, workerSettingsOf } from '#core/celery/command-line/worker-settings.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { celeryPython } from '../support/celery/celery.ts';
 
 const number = fc.integer({ min: 1, max: 40 }).map(String);

@@ -4,8 +4,8 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { EndOutcome } from '#core/execution/outcome.ts';
-import { settle } from '#core/execution/settle.ts';
+import type { EndOutcome } from '#core/tasks/execution/outcome.ts';
+import { settle } from '#core/tasks/execution/settle.ts';
 import { capture, comparable, unwrapped, wireText } from './capture.ts';
 
 const traceback = 'somewhere';

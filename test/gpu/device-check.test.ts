@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 import { startLaunched } from '../support/launched-celery.ts';
 import { redisFixture } from '../support/redis/fixture.ts';
 import { startWorker } from '../support/worker-process.ts';

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
-import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
-import type { TaskSummary } from '#core/attempts/show/show-summary.ts';
-import type { TaskWorker } from '#core/attempts/show/show-worker.ts';
+import type { TaskAttempt } from '#core/tasks/attempts/show/show-attempt.ts';
+import type { TaskFailure } from '#core/tasks/attempts/show/show-failure.ts';
+import type { TaskSummary } from '#core/tasks/attempts/show/show-summary.ts';
+import type { TaskWorker } from '#core/tasks/attempts/show/show-worker.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { labelsOfPool } from '#core/resources/worker-pool/worker-labels.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { defaultCacheLimits } from '#core/cache/cache-entry.ts';
-import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
+import { defaultCacheLimits } from '#core/tasks/cache/cache-entry.ts';
+import { describeCacheUse } from '#core/tasks/cache/describe-cache-use.ts';
 import { cacheOutlooksOf } from '#operator/forecast/cache-outlooks.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { decodeSentCanvas, encodeSentCanvas } from '#core/runs/canvas/sent-canvas-codec.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Route } from '#operator/engine/ports/route.ts';

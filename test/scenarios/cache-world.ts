@@ -1,5 +1,5 @@
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { statusOf } from '#core/workflow/status/status.ts';
+import { statusOf } from '#core/runs/workflow/status/status.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { reportOf } from '#operator/engine/driver/run-report.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { withoutCachedResults } from '../../tools/simulation/world-config/without-cached-results.ts';

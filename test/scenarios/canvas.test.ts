@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { rootIdOf } from '#core/workflow/publish/message.ts';
-import { summarise } from '#core/workflow/status/summary.ts';
+import { rootIdOf } from '#core/runs/workflow/publish/message.ts';
+import { summarise } from '#core/runs/workflow/status/summary.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { RunWorld } from './run-world.ts';
 

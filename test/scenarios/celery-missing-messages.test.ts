@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { fail, ok } from '#core/base/result.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
-import { readError, decodeFailure } from '#core/workflow/state/failure.ts';
+import { readError, decodeFailure } from '#core/runs/workflow/state/failure.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
 import type { RunLog } from '#operator/engine/ports/run-ports.ts';

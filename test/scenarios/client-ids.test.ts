@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { summarise } from '#core/workflow/status/summary.ts';
+import { summarise } from '#core/runs/workflow/status/summary.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { RevokedIds } from '#operator/engine/client-ids/revoked-ids.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';

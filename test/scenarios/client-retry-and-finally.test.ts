@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { runWorkflow } from '#cli/testing/testing-api.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
-import { classifyCanvasMessage } from '#core/from-celery/classify-canvas-message.ts';
+import { classifyCanvasMessage } from '#core/runs/from-celery/classify-canvas-message.ts';
 import { messageOf } from '../../sdk/broker/client-message.ts';
 import { Canvas, contentsOf, sendWith, type Sender } from '../../sdk/canvas.ts';
 import { chain, Client, group, map, type RunOutcome, type SendOptions } from '../../sdk/client-api.ts';

@@ -1,6 +1,6 @@
 import type { JsonText } from '#core/base/json-text.ts';
-import type { SignalReply, SignalRequest } from '#core/workflow/signals/accept-signal.ts';
-import { decodeCheckpoint, encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
+import type { SignalReply, SignalRequest } from '#core/runs/workflow/signals/accept-signal.ts';
+import { decodeCheckpoint, encodeCheckpoint } from '#core/runs/workflow/recovery/checkpoint.ts';
 import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';

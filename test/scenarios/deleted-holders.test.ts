@@ -1,7 +1,7 @@
 // Runs whose Workflows are deleted while they hold a permit of a limit.
 import { describe, expect, test } from 'vitest';
-import type { AttemptState } from '#core/attempts/attempt-event.ts';
-import { partRanSuffix } from '#core/attempts/open-parts.ts';
+import type { AttemptState } from '#core/tasks/attempts/attempt-event.ts';
+import { partRanSuffix } from '#core/tasks/attempts/open-parts.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';

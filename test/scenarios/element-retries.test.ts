@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runWorkflow } from '#cli/testing/testing-api.ts';
-import { cleanedUpElementsOf } from '#core/why/runs/cleaned-up-elements.ts';
+import { cleanedUpElementsOf } from '#core/reports/why/runs/cleaned-up-elements.ts';
 import { ComposedRun } from './composed-run.ts';
 
 describe('`retry` on a group, chord or map that exceeded its `maxFailures`', () => {

@@ -1,5 +1,5 @@
-import { rootIdOf } from '#core/workflow/publish/message.ts';
-import { statusOf } from '#core/workflow/status/status.ts';
+import { rootIdOf } from '#core/runs/workflow/publish/message.ts';
+import { statusOf } from '#core/runs/workflow/status/status.ts';
 import { reportOf } from '#operator/engine/driver/run-report.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { RunWorld } from './run-world.ts';

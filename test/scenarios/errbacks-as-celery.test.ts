@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { decodeTaskId, encodeTaskId } from '#core/base/task-id.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld, type Taken } from './run-world.ts';

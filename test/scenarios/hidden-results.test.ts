@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { statusOf } from '#core/workflow/status/status.ts';
+import { statusOf } from '#core/runs/workflow/status/status.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { reportOf } from '#operator/engine/driver/run-report.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { RunWorld, type Taken } from './run-world.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import { workflow } from '../support/fixtures/why-objects.ts';
 
 const secret = 'card 4111-1111';

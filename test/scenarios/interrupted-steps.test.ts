@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { interruptedError } from '#core/attempts/attempt-event.ts';
+import { interruptedError } from '#core/tasks/attempts/attempt-event.ts';
 import { decodeTaskId, encodeTaskId } from '#core/base/task-id.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { RunWorld } from './run-world.ts';
 
 test.each(['receives', 'misses'])(

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { forecastRun } from '#core/scaling/ahead/forecast-run.ts';
-import type { RunStepTimes } from '#core/history/step-times.ts';
+import { forecastRun } from '#core/pools/scaling/ahead/forecast-run.ts';
+import type { RunStepTimes } from '#core/runs/history/step-times.ts';
 import { ComposedRun } from './composed-run.ts';
 
 /** What pools with `startAhead` expect of loops. */

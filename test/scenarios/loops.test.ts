@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { findTasks } from '#core/queue-contents/find-tasks.ts';
-import { memberAndPassOf } from '#core/workflow/status/item-path.ts';
+import { findTasks } from '#core/queues/contents/find-tasks.ts';
+import { memberAndPassOf } from '#core/runs/workflow/status/item-path.ts';
 import { ComposedRun } from './composed-run.ts';
 import { ran } from './ended-run.ts';
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { nullText } from '#core/base/json-text.ts';
 import { decodeTaskId, encodeTaskId } from '#core/base/task-id.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { RunWorld } from './run-world.ts';
 
 test.each([

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { findTasks, type TaskCursor } from '#core/queue-contents/find-tasks.ts';
-import { decodeCheckpoint, encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
-import { recoverFromStatus } from '#core/workflow/recovery/recover.ts';
-import { memberOf, positionsOf } from '#core/workflow/state/map-instance.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { findTasks, type TaskCursor } from '#core/queues/contents/find-tasks.ts';
+import { decodeCheckpoint, encodeCheckpoint } from '#core/runs/workflow/recovery/checkpoint.ts';
+import { recoverFromStatus } from '#core/runs/workflow/recovery/recover.ts';
+import { memberOf, positionsOf } from '#core/runs/workflow/state/map-instance.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { ran, seen } from './ended-run.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
-import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
+import type { AdvanceRequest } from '#core/runs/workflow/state/advance.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { rootIdOf } from '#core/workflow/publish/message.ts';
+import { rootIdOf } from '#core/runs/workflow/publish/message.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';
 import { RunsMemory } from '#operator/engine/memory/runs-memory.ts';
 import { lengthsOnlyStore } from '../../tools/simulation/world-config/lengths-only-store.ts';

@@ -1,4 +1,4 @@
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import type { Written, WrittenMap } from './reference-canvas.ts';
 
 interface Around {

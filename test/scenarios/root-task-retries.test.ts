@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { statusOf } from '#core/celery/results/result-meta.ts';
-import { rootIdOf } from '#core/workflow/publish/message.ts';
-import { statusOf as runStatusOf } from '#core/workflow/status/status.ts';
+import { rootIdOf } from '#core/runs/workflow/publish/message.ts';
+import { statusOf as runStatusOf } from '#core/runs/workflow/status/status.ts';
 import { reportOf } from '#operator/engine/driver/run-report.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';

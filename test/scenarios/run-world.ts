@@ -1,13 +1,13 @@
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import type { TemplateCaller } from '#core/canvas/sent-options.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import type { TemplateCaller } from '#core/runs/canvas/sent-options.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
 import { defined } from '#core/base/defined.ts';
 import { fail } from '#core/base/result.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';

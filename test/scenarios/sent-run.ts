@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

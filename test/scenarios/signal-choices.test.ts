@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { signalRowsOf } from '#core/workflow/status/signal-rows.ts';
+import { signalRowsOf } from '#core/runs/workflow/status/signal-rows.ts';
 import { ComposedRun } from './composed-run.ts';
 
 test("a Workflow's status can show a boolean or enum value that was sent to a `wait` step, but never free text", async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { formatWhyOnOneLine } from '#core/reports/why/combine-explanations.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import { shown } from './cache-world.ts';
 import { ComposedRun } from './composed-run.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { runWorkflow } from 'arpeggio/testing';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { JoiningWorld } from './long-list-world.ts';
 

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { runWorkflow } from '#cli/testing/testing-api.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
-import { normalise } from '#core/canvas/normalise.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
 import { valueOfText, type Parameter } from '#core/resources/templates/parameters.ts';
-import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
+import { resolveSpec } from '#core/runs/templates/resolve-template.ts';
 import { runnableSpec } from '#core/resources/templates/template-steps.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { settle } from '../support/fixtures/manual-clock.ts';
 import { seen } from './ended-run.ts';
 import { RunWorld } from './run-world.ts';

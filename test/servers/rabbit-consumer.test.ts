@@ -5,7 +5,7 @@ import { markAsRepublished } from '#core/celery/amqp-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { markRequeued } from '#core/celery/headers/redelivery.ts';
 import { deathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import { noEffects } from '#core/execution/settle.ts';
+import { noEffects } from '#core/tasks/execution/settle.ts';
 import type { Delivery, Publication, Settlement } from '#io/brokers/broker.ts';
 import { attemptKey, messageId } from '#io/brokers/message-text.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';

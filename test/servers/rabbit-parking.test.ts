@@ -5,7 +5,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { markRequeued } from '#core/celery/headers/redelivery.ts';
 import { beatSendingHeader, deathsHeader } from '#core/celery/task-message.ts';
-import type { KeyRules } from '#core/traffic/key-rules.ts';
+import type { KeyRules } from '#core/queues/traffic/key-rules.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { QueueDeclaration } from '#io/brokers/operator-broker.ts';

@@ -1,6 +1,6 @@
 import { Client } from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { encodePastRunPart } from '#core/history/past-run.ts';
+import { encodePastRunPart } from '#core/runs/history/past-run.ts';
 import { PostgresHistory } from '#io/history/postgres/postgres-history.ts';
 import { redisHistoryStore, type HistoryLocation } from '#io/history/redis/redis-history.ts';
 import { forgetUncopied, readCopyBacklog, readUncopied } from '#io/history/redis/uncopied-runs.ts';

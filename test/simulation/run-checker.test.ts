@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { planVersion } from '#core/canvas/plan.ts';
-import type { Cancelled } from '#core/workflow/state/advance.ts';
-import { encodeSlot } from '#core/workflow/state/slots.ts';
-import { ResultLost } from '#core/workflow/state/value-errors.ts';
+import { planVersion } from '#core/runs/canvas/plan.ts';
+import type { Cancelled } from '#core/runs/workflow/state/advance.ts';
+import { encodeSlot } from '#core/runs/workflow/state/slots.ts';
+import { ResultLost } from '#core/runs/workflow/state/value-errors.ts';
 import type { Task } from '../../tools/simulation/canvas/canvas.ts';
 import { Aftermath } from '../../tools/simulation/oracle/aftermath.ts';
 import type { EndedRun } from '../../tools/simulation/oracle/ended-runs/ended-run.ts';

@@ -3,7 +3,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { readinessHeader } from '#core/execution/readiness-header.ts';
+import { readinessHeader } from '#core/tasks/execution/readiness-header.ts';
 import type { TestConnection } from './connection.ts';
 import { boundToParent } from '../../tools/cluster/command.ts';
 import { builtOnce } from './vitest/built-once.ts';

@@ -1,7 +1,7 @@
 // Creates a temporary canvas queue, and clients that send to it, for the benchmark rows that measure sent canvases.
 import { Redis } from 'ioredis';
-import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
-import { takesCanvases } from '#core/traffic/traffic-rules.ts';
+import type { DirectRule } from '#core/runs/worker-driven/direct-rule.ts';
+import { takesCanvases } from '#core/queues/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, resources } from '#io/kube/resource.ts';

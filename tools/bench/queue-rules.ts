@@ -2,7 +2,7 @@
 // per-key queues leave in Redis.
 import type { TaskQueueSpec } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { until } from '../cluster/kube-api.ts';
 import { benchQueue, type Bench } from './bench.ts';

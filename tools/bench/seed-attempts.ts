@@ -1,8 +1,8 @@
 // Fills Redis with two days of made-up task attempts of an online shop, so that tests and the benchmark have tasks,
 // failures and statistics to query.
 import { randomUUID } from 'node:crypto';
-import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import type { ClusterFacts } from '#core/attempts/aggregate/track-worker.ts';
+import { eventLimits, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import type { ClusterFacts } from '#core/tasks/attempts/aggregate/track-worker.ts';
 import { hashFraction } from '#core/base/hash-fraction.ts';
 import { AttemptEventWriter } from '#io/attempts/attempt-event-writer.ts';
 import { runAggregationPass } from '#io/attempts/aggregation-pass.ts';

@@ -1,7 +1,7 @@
 // The folders that the cluster tools use: the repository, the cache, and the state of the local cluster.
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { cacheFolder } from '../../scripts/cache-folder.ts';
 
 /** The root folder of this repository. */

@@ -1,6 +1,6 @@
 // Loads images into the nodes of a local cluster without a registry, for `npm run deploy` and for the demo. It detects
 // kind, k3d, minikube and Docker Desktop from the Node objects, because a context can have any name.
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { errorText } from '#core/base/error-text.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { listObjects } from '#io/kube/list.ts';

@@ -1,7 +1,7 @@
 // Provides the components of the local cluster from conda-forge, so that the demo need not compile Kubernetes.
 import { renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { componentBinary, controlPlaneBinary, isControlPlaneBuilt } from './binary.ts';
 import { findProgram } from './command.ts';

@@ -1,4 +1,4 @@
-import { parsePartitions } from '#core/partitions/partitions-codec.ts';
+import { parsePartitions } from '#core/resources/partitions-codec.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import { OPERATOR_NAMESPACE } from './install.ts';

@@ -8,7 +8,7 @@ import { formatCommandError } from '#cli/kubectl/format-error.ts';
 import { readClientSettings } from '#cli/kubectl/read-client-settings.ts';
 import { version } from '#cli/version.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { exitOnSignals } from '../../scripts/command.ts';
 import { connectedNamespacesIn } from './chart-plan.ts';
 import { deploy } from './deploy.ts';

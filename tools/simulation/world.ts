@@ -2,7 +2,7 @@
 // generated from a seed. It runs with faults, then without them until all work has ended, and checks the invariants
 // throughout.
 import type { Log } from '#core/base/log.ts';
-import { defaultMaxIdleMs } from '#core/scaling/adaptive/wait-budget.ts';
+import { defaultMaxIdleMs } from '#core/pools/scaling/adaptive/wait-budget.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
 import type { RunPorts } from '#operator/engine/ports/run-ports.ts';

@@ -2,7 +2,7 @@
 // `python/arpeggio_launcher/gpus/driver.py` does. Neither call creates a CUDA context, so neither takes GPU memory.
 import { DynamicLibrary, toString as stringAt } from 'node:ffi';
 import { defined } from '#core/base/defined.ts';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 import { compareRuntimes } from './cuda-runtimes.ts';
 import type { DriverCall, NvmlDevice, NvmlReading } from './driver-process.ts';
 

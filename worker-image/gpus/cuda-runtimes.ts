@@ -2,7 +2,7 @@
 // later one. `python/arpeggio_launcher/gpus/cuda_runtimes.py` does the same for Celery workers.
 import { globSync } from 'node:fs';
 import { join } from 'node:path';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 
 const systemFolders = ['/usr/local/cuda*/lib64', '/usr/lib/*-linux-gnu'];
 

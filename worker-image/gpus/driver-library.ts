@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonIn, objectOf } from '#core/base/json-fields.ts';
-import { gkeDriverFolder, gpuTimes, gpuVariable, type GpuSettings } from '#core/gpus/gpu-report.ts';
+import { gkeDriverFolder, gpuTimes, gpuVariable, type GpuSettings } from '#core/pools/gpu-report.ts';
 
 /** `NODE_OPTIONS` may preload an agent, which has no business in a process that calls the driver. */
 export function driverEnvironment(): NodeJS.ProcessEnv {

@@ -1,7 +1,7 @@
 // A child process that calls NVIDIA's driver for the worker, under a time limit. The worker never does so itself, because a
 // faulty driver may hang or crash its caller.
 import { fork, type ChildProcess } from 'node:child_process';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 
 export interface NvmlDevice {
   readonly percent?: number;

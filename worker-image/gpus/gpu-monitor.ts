@@ -4,7 +4,7 @@ import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { unusableImageExitCode } from '#core/celery/launcher-protocol.ts';
-import { gpuRefusalReason, isGpuFault, type GpuReport, type GpuSettings } from '#core/gpus/gpu-report.ts';
+import { gpuRefusalReason, isGpuFault, type GpuReport, type GpuSettings } from '#core/pools/gpu-report.ts';
 import type { WorkerLog } from '../runtime/worker-ports.ts';
 import { GpuReports, type GpuReading, type GpuUpdate } from './gpu-reports.ts';
 

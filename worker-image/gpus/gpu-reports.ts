@@ -2,8 +2,8 @@
 // `python/arpeggio_launcher/gpus/monitor.py`.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { defined } from '#core/base/defined.ts';
-import { gpuTimes, type GpuReport, type GpuSettings } from '#core/gpus/gpu-report.ts';
-import type { GpuSample } from '#core/gpus/gpu-use.ts';
+import { gpuTimes, type GpuReport, type GpuSettings } from '#core/pools/gpu-report.ts';
+import type { GpuSample } from '#core/pools/gpu-use.ts';
 import { driverEnvironment } from './driver-library.ts';
 import { DriverProcess, type NvmlDevice, type NvmlReading } from './driver-process.ts';
 

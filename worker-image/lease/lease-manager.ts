@@ -2,8 +2,8 @@
 // thread informed of which messages the worker holds.
 import { Worker } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
-import type { StartupReport } from '#core/execution/startup-report.ts';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 import type { Heartbeat, LeaseTracker, WorkerLog } from '../runtime/worker-ports.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 

@@ -1,8 +1,8 @@
 // The messages between the worker's main thread and the thread that renews its lease (`lease-thread.ts`).
 import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
-import type { StartupReport } from '#core/execution/startup-report.ts';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 import type { HeartbeatData } from './heartbeat-sender.ts';
 
 /** The `workerData` of the lease thread. */

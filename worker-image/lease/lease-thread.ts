@@ -3,9 +3,9 @@
 // dead.
 import { parentPort, workerData } from 'node:worker_threads';
 import { RedisLocation } from '#core/connection/redis-location.ts';
-import { refusalIn, refusalReport } from '#core/execution/refused-write.ts';
-import { resultsPing } from '#core/execution/results-ping.ts';
-import type { StartupReport } from '#core/execution/startup-report.ts';
+import { refusalIn, refusalReport } from '#core/tasks/execution/refused-write.ts';
+import { resultsPing } from '#core/tasks/execution/results-ping.ts';
+import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { RabbitEvents } from '#io/brokers/rabbitmq/control/rabbit-events.ts';
 import { RedisEvents } from '#io/brokers/redis/control/redis-events.ts';

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { defined } from '#core/base/defined.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { startupFailedPrefix, type StartupReport } from '#core/execution/startup-report.ts';
+import { startupFailedPrefix, type StartupReport } from '#core/tasks/execution/startup-report.ts';
 import type { LeaseReport, RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { RECENT_REPLACEMENT_MS, type Replacement } from '../runtime/runners/replacement-schedule.ts';
 

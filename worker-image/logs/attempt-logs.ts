@@ -1,13 +1,13 @@
 // Captures the tail of what each task attempt logs and prints, and stores it in Redis: when the attempt fails or was
 // a long step (or always, if the pool says so), and periodically while it runs. After a crash it recovers the output
 // from the journal file (`journal.ts`).
-import { replacesHeader } from '#core/attempts/attempt-event.ts';
+import { replacesHeader } from '#core/tasks/attempts/attempt-event.ts';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { truncateStart } from '#core/base/truncate.ts';
 import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
-import { logLimits, type KeepLogsMode, type StoredLog, type LogState } from '#core/logs/stored-log.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
+import { logLimits, type KeepLogsMode, type StoredLog, type LogState } from '#core/tasks/logs/stored-log.ts';
 import { logTaskFailure } from '../runtime/reporting/log-failure.ts';
 import { pause, type WorkerClock } from '../runtime/worker-clock.ts';
 import type { LoggedCall, CallLogCapture } from '../runtime/worker-ports.ts';

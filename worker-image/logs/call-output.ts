@@ -1,6 +1,6 @@
 // Copies what a task logs and prints into the journal file (`journal.ts`), so that its last lines survive if the
 // process is killed.
-import { logLimits } from '#core/logs/stored-log.ts';
+import { logLimits } from '#core/tasks/logs/stored-log.ts';
 import type { CallHost, TaskCall } from '../tasks/calls/call.ts';
 import { journalLine } from './journal.ts';
 import { formatLogLine } from './format-log-line.ts';

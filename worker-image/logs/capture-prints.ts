@@ -1,7 +1,7 @@
 // Patches `process.stdout` and `process.stderr`, so that what a task prints (as with `console.log`) is attributed to
 // its call and stored with its log.
 import { isUtf8 } from 'node:buffer';
-import { logLimits } from '#core/logs/stored-log.ts';
+import { logLimits } from '#core/tasks/logs/stored-log.ts';
 import { currentPrintHandler } from '../tasks/context.ts';
 
 type ExecutionContext = 'Worker' | 'Thread' | 'Process';

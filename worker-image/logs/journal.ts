@@ -4,7 +4,7 @@
 import { openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { getEnvironmentData, setEnvironmentData } from 'node:worker_threads';
 import { jsonIn } from '#core/base/json-fields.ts';
-import type { StoredLog } from '#core/logs/stored-log.ts';
+import type { StoredLog } from '#core/tasks/logs/stored-log.ts';
 
 export type LoggedAttempt = Pick<StoredLog, 'id' | 'task' | 'retries' | 'beganAtMs'>;
 

@@ -2,7 +2,7 @@
 // or fails because of it.
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
+import { logLimits, type StoredLog } from '#core/tasks/logs/stored-log.ts';
 import type { WorkerClock } from '../runtime/worker-clock.ts';
 import type { WorkerLog } from '../runtime/worker-ports.ts';
 

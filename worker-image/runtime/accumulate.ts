@@ -2,7 +2,7 @@
 import { elements, entries } from '#core/base/json-span.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 
 /** A built-in task of Celery, which `Task.replace` appends to a group. */
 export const accumulateTask = 'celery.accumulate';

@@ -1,11 +1,11 @@
-// Carries out the effects of a finished task, as `core/execution/settle.ts` decided them: stores results, publishes the
-// following messages, reports to Celery's chords, and acknowledges the message.
+// Carries out the effects of a finished task, as `core/tasks/execution/settle.ts` decided them: stores results,
+// publishes the following messages, reports to Celery's chords, and acknowledges the message.
 import { encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { failedReason } from '#core/execution/failed-dead-letter.ts';
-import type { ChordPart, TaskEffects } from '#core/execution/settle.ts';
-import type { SettleContext } from '#core/execution/settle-context.ts';
+import { failedReason } from '#core/tasks/execution/failed-dead-letter.ts';
+import type { ChordPart, TaskEffects } from '#core/tasks/execution/settle.ts';
+import type { SettleContext } from '#core/tasks/execution/settle-context.ts';
 import type { Delivery, Publication, Settlement } from '#io/brokers/broker.ts';
 import { reportChordPart } from '#io/results/chord-report.ts';
 import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';

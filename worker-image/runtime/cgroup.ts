@@ -1,7 +1,7 @@
 // Reads the memory controller of the container's cgroup, of version 1 or 2. `python/arpeggio_launcher/cgroup.py` does
 // the same for Celery workers.
 import { readFileSync } from 'node:fs';
-import type { MemoryReading } from '#core/attempts/event-batch.ts';
+import type { MemoryReading } from '#core/tasks/attempts/event-batch.ts';
 
 const versions = [
   {

@@ -1,14 +1,14 @@
 // Reports how this worker's attempts end to `report-health.lua`, and carries out its verdict on the pod. Successes are
 // collected and reported in the background. `liveness/ejection.py` is the same for Celery workers.
-import { attemptEndOf } from '#core/attempts/attempt-end.ts';
-import { healthReportLimits as limits } from '#core/attempts/ejection.ts';
+import { attemptEndOf } from '#core/tasks/attempts/attempt-end.ts';
+import { healthReportLimits as limits } from '#core/tasks/attempts/ejection.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { HealthReport, HealthVerdict, ReportedFailure } from '#io/brokers/ejection/pod-health.ts';
 import type { SkippedCalls } from './intake/skipped-calls.ts';
 import type { EjectionPorts, WorkerPorts } from './worker-ports.ts';

@@ -2,8 +2,8 @@
 // workers died.
 import { lostWorkersOf } from '#core/celery/headers/redelivery.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { joinDeathCauses, deathCauseTimings, unknownCause } from '#core/deaths/death-cause.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import { joinDeathCauses, deathCauseTimings, unknownCause } from '#core/pools/death-cause.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 

@@ -1,9 +1,9 @@
 // Offers the calls that fail in this worker to `failed-calls.lua`, which keeps them if the pod's release is failing or
 // may be. `dead_letters/failed_messages.py` does the same for Celery workers.
-import { healthReportLimits } from '#core/attempts/ejection.ts';
+import { healthReportLimits } from '#core/tasks/attempts/ejection.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { failedReason } from '#core/execution/failed-dead-letter.ts';
-import type { TaskEffects } from '#core/execution/settle.ts';
+import { failedReason } from '#core/tasks/execution/failed-dead-letter.ts';
+import type { TaskEffects } from '#core/tasks/execution/settle.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { FailedCallPorts, WorkerPorts } from './worker-ports.ts';
 

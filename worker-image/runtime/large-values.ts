@@ -26,7 +26,7 @@ import {
   missingValueMessage,
   unavailableArgumentMessage,
 } from '#core/connection/value-store-errors.ts';
-import type { BinaryResult, Outcome } from '#core/execution/outcome.ts';
+import type { BinaryResult, Outcome } from '#core/tasks/execution/outcome.ts';
 import type { JoinCounter } from '#io/values/join-counter.ts';
 import { ValueStoreFailure, type ValueStore } from '#io/values/value-store.ts';
 import { storedValueAsJson } from '../tasks/values/tensors.ts';

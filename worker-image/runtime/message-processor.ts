@@ -1,18 +1,18 @@
 // Takes each claimed message from start to acknowledgement: runs its task (or determines its outcome without a run),
 // stores the result, publishes the messages that follow, and then frees its slot. `worker.ts` decides when a message
 // gets here.
-import { attemptEndOf } from '#core/attempts/attempt-end.ts';
+import { attemptEndOf } from '#core/tasks/attempts/attempt-end.ts';
 import type { ResultMeta } from '#core/celery/results/result-meta.ts';
 import { isAwaited } from '#core/celery/headers/running-primary.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { markRequeued, markYielded } from '#core/celery/headers/redelivery.ts';
 import { markUnknownTask } from '#core/celery/headers/unknown-since.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
-import { redeliveredStepOf, type RedeliveredStep } from '#core/execution/redelivered-step.ts';
-import { settle, type TaskEffects } from '#core/execution/settle.ts';
-import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
-import type { ClaimVerdict } from '#core/worker-driven-runs/step-claim.ts';
-import type { SettleContext } from '#core/execution/settle-context.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
+import { redeliveredStepOf, type RedeliveredStep } from '#core/tasks/execution/redelivered-step.ts';
+import { settle, type TaskEffects } from '#core/tasks/execution/settle.ts';
+import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/tasks/execution/settle-step.ts';
+import type { ClaimVerdict } from '#core/runs/worker-driven/step-claim.ts';
+import type { SettleContext } from '#core/tasks/execution/settle-context.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';

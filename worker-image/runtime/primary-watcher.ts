@@ -12,7 +12,7 @@ import {
   type AwaitingCall,
 } from '#core/celery/headers/running-primary.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { encodeRevokedResult, stateCopiesOf } from '#core/execution/state-copies.ts';
+import { encodeRevokedResult, stateCopiesOf } from '#core/tasks/execution/state-copies.ts';
 import type { RunningPrimaries } from '#io/brokers/keyed-queues/key-queues.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 

@@ -12,8 +12,8 @@ import {
   mergedFailureOf,
   mergedOutcomeOf,
   type MergedOutcome,
-} from '#core/execution/merged-outcome.ts';
-import type { EndOutcome } from '#core/execution/outcome.ts';
+} from '#core/tasks/execution/merged-outcome.ts';
+import type { EndOutcome } from '#core/tasks/execution/outcome.ts';
 import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';
 import { pause } from './worker-clock.ts';
 import type { WorkerPorts } from './worker-ports.ts';

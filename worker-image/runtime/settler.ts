@@ -2,8 +2,8 @@
 // follow it, and its acknowledgement. Failures are retried forever, so that no finished task is lost.
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { isTemporaryRefusal } from '#core/connection/temporary-refusals.ts';
-import { refusalIn } from '#core/execution/refused-write.ts';
-import type { StepClaim } from '#core/worker-driven-runs/step-claim.ts';
+import { refusalIn } from '#core/tasks/execution/refused-write.ts';
+import type { StepClaim } from '#core/runs/worker-driven/step-claim.ts';
 import { BrokerUnavailable, type Consumer, type Settlement } from '#io/brokers/broker.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
 import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';

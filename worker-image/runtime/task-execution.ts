@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import { uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { replacedCallsHeader } from '#core/celery/headers/running-primary.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { CallLogging, TaskCall } from '../tasks/calls/call.ts';
 import { stopError, type StopReason } from '../tasks/errors/stop-error.ts';

@@ -7,7 +7,7 @@ import { referenceArgumentsHeader } from '#core/celery/values/large-value.ts';
 import { decodeMapCall } from '#core/celery/map-call.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { maxDeathsHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { formatLogLine } from '../logs/format-log-line.ts';
 import { isMap } from '../tasks/calls/run-map.ts';

@@ -1,5 +1,5 @@
 // Retries a write to the broker or the result store forever, so that the effects of a finished task are never lost.
-import { refusalIn } from '#core/execution/refused-write.ts';
+import { refusalIn } from '#core/tasks/execution/refused-write.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
 import { pause, type WorkerClock } from './worker-clock.ts';
 import type { LeaseTracker, WorkerLog } from './worker-ports.ts';

@@ -1,12 +1,12 @@
 // The dependencies (ports) and settings of `TaskWorker`. `worker-image/main.ts` supplies the real ones; local runs and
 // tests supply in-memory ones, and omit the optional ones.
-import type { MemoryReading } from '#core/attempts/event-batch.ts';
+import type { MemoryReading } from '#core/tasks/attempts/event-batch.ts';
 import type { CeleryEvent } from '#core/celery/control/event.ts';
 import type { LogicalClock } from '#core/celery/control/logical-clock.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { StoredDeathCause } from '#core/deaths/death-cause.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
-import type { GpuSample } from '#core/gpus/gpu-use.ts';
+import type { StoredDeathCause } from '#core/pools/death-cause.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
+import type { GpuSample } from '#core/pools/gpu-use.ts';
 import type { AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import type { HealthReport, HealthVerdict } from '#io/brokers/ejection/pod-health.ts';
@@ -15,7 +15,7 @@ import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { StepClaims } from '#io/worker-driven-runs/record-store.ts';
-import type { Tracing } from '#core/telemetry/trace.ts';
+import type { Tracing } from '#core/reports/telemetry/trace.ts';
 import type { JoinCounter } from '#io/values/join-counter.ts';
 import type { ValueStore } from '#io/values/value-store.ts';
 import type { WorkerInfo } from '../control/worker-info.ts';

@@ -1,7 +1,7 @@
 // Validates the options that a user passes to `task()`, and explains each mistake with advice on what to write instead.
 import { nearestWord } from '#core/base/nearest-word.ts';
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
-import { maxBatchSize } from '#core/scaling/batch-size.ts';
+import { maxBatchSize } from '#core/pools/scaling/batch-size.ts';
 import * as values from './option-values.ts';
 import type { TaskOptions } from './task-options.ts';
 

@@ -6,13 +6,13 @@ import {
   lostRunsKeptDays,
   parseHistoryHealth,
   type HistoryHealth,
-} from '#core/history/history-health.ts';
-import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
+} from '#core/runs/history/history-health.ts';
+import { isKeyed } from '#core/queues/contents/waiting/expected-wait.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
-import { explainBacklog } from '#core/why/backlog/explain-backlog.ts';
-import { keyLimitCause } from '#core/why/queues/key-waits.ts';
-import { busiestText, keyRuleWarnings } from '#core/why/queues/why-keys.ts';
-import { pluralize, withCause, tasksWait, type Why } from '#core/why/why.ts';
+import { explainBacklog } from '#core/reports/why/backlog/explain-backlog.ts';
+import { keyLimitCause } from '#core/reports/why/queues/key-waits.ts';
+import { busiestText, keyRuleWarnings } from '#core/reports/why/queues/why-keys.ts';
+import { pluralize, withCause, tasksWait, type Why } from '#core/reports/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { readConnectionSecret } from '../connection-secret.ts';
 import { kinds, listAll } from '../find-objects.ts';

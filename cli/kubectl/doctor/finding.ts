@@ -1,7 +1,7 @@
 // One result of `kubectl arpeggio doctor`: what was checked, its state, an explanation and a suggested command. `-o
 // json` prints these fields.
 import { errorText } from '#core/base/error-text.ts';
-import type { Why } from '#core/why/why.ts';
+import type { Why } from '#core/reports/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 
 export interface Finding extends Why {

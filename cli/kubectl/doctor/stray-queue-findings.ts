@@ -1,11 +1,11 @@
 // Part of `kubectl arpeggio doctor`: reports stray queues, which are queues in the broker that have waiting tasks but
 // no TaskQueue.
-import { strayBacklogName, strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
+import { strayBacklogName, strayLabel, type Backlog } from '#core/queues/contents/show-backlog.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { whyStray } from '#core/why/queues/why-stray.ts';
-import { conditionOf } from '#core/why/why.ts';
-import { findCause } from '#core/why/status-causes.ts';
+import { whyStray } from '#core/reports/why/queues/why-stray.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
+import { findCause } from '#core/reports/why/status-causes.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

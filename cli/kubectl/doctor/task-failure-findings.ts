@@ -1,9 +1,9 @@
 // Part of `kubectl arpeggio doctor`: reports tasks whose process or pod died in the last day, and tasks that failed in
 // the last hour.
-import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
-import { findDeathCause, deathErrorTypes, isMemoryDeath } from '#core/deaths/death-cause.ts';
-import { ageText } from '#core/queue-contents/table.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import type { TaskFailure } from '#core/tasks/attempts/show/show-failure.ts';
+import { findDeathCause, deathErrorTypes, isMemoryDeath } from '#core/pools/death-cause.ts';
+import { ageText } from '#core/queues/contents/table.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -1,8 +1,8 @@
 import { plainLine } from '#core/base/plain-text.ts';
 import type { BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { describeBeatFailures } from '#core/why/pools/beat-trouble.ts';
-import { pluralize } from '#core/why/why.ts';
+import { describeBeatFailures } from '#core/reports/why/pools/beat-trouble.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { findObject, kinds, listAll } from '../find-objects.ts';

@@ -1,6 +1,6 @@
 // The `kubectl arpeggio cache list|clear` command: lists or deletes the cached results of tasks with `cache`, through
 // the data API.
-import { pluralize } from '#core/why/why.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import type { CacheEntryFields } from '#core/resources/queue-contents/cache-entry.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

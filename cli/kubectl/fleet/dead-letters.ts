@@ -2,7 +2,7 @@
 // dead letter is a message that no worker could handle, or the message of a failed task.
 import { chunksOf } from '#core/base/chunks.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { concurrentRemovals } from '#core/queue-contents/list-entry.ts';
+import { concurrentRemovals } from '#core/queues/contents/list-entry.ts';
 import type { DeadLetterFields } from '#core/resources/queue-contents/dead-letter.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { isKubeError, KubeError } from '#io/kube/kube-error.ts';

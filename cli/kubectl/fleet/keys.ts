@@ -1,11 +1,11 @@
 // The `kubectl arpeggio keys` command: shows the busiest keys of TaskQueues with `perKey`, and how many calls `unique`
 // has deduplicated.
 import { plainLine } from '#core/base/plain-text.ts';
-import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import { isKeyed } from '#core/queues/contents/waiting/expected-wait.ts';
+import { keyCell, numberText } from '#core/queues/contents/waiting/waiting-messages.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { keyRuleWarnings, keysText } from '#core/why/queues/why-keys.ts';
+import { keyRuleWarnings, keysText } from '#core/reports/why/queues/why-keys.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { pluginExitCodes } from '../plugin-exit-codes.ts';

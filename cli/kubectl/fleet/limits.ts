@@ -1,6 +1,6 @@
 // The `kubectl arpeggio limits` command: shows which runs hold the permits of each `spec.limit`, and which wait.
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { limitUsesOf, listNames, type LimitUse } from '#core/why/runs/why-limit.ts';
+import { limitUsesOf, listNames, type LimitUse } from '#core/reports/why/runs/why-limit.ts';
 import { resources } from '#io/kube/resource.ts';
 import { listAll } from '../find-objects.ts';
 import { isSet, type Invocation } from '../invocation.ts';

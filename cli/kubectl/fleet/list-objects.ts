@@ -1,7 +1,7 @@
 // The shared part of the listing commands of `kubectl arpeggio`, such as `queues` and `pools`: fetches the objects, and
 // prints them as a table or in the format of `-o`.
-import { isStale } from '#core/why/stale-status.ts';
-import type { ObjectIdentity, WhyContext } from '#core/why/why.ts';
+import { isStale } from '#core/reports/why/stale-status.ts';
+import type { ObjectIdentity, WhyContext } from '#core/reports/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Resource } from '#io/kube/resource.ts';
 import { isSet, type Invocation } from '../invocation.ts';

@@ -1,7 +1,7 @@
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import type { WhyContext } from '#core/why/why.ts';
+import { formatWhyOnOneLine } from '#core/reports/why/combine-explanations.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import type { WhyContext } from '#core/reports/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Invocation } from '../invocation.ts';
 import type { Column } from '../table.ts';

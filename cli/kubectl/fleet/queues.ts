@@ -1,8 +1,8 @@
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import type { WhyContext } from '#core/why/why.ts';
+import { formatWhyOnOneLine } from '#core/reports/why/combine-explanations.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import type { WhyContext } from '#core/reports/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { Invocation } from '../invocation.ts';
 import type { Column } from '../table.ts';

@@ -1,6 +1,6 @@
 // Reads the per-key statistics of a TaskQueue with `perKey` or `unique` from the data API, for `kubectl arpeggio keys`
 // and `doctor`.
-import type { Backlog, KeyBacklog } from '#core/queue-contents/show-backlog.ts';
+import type { Backlog, KeyBacklog } from '#core/queues/contents/show-backlog.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -3,7 +3,7 @@ import { chunksOf } from '#core/base/chunks.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
 import { describeUnsafeSettings } from '#core/celery/settings/setting-concerns.ts';
 import { noticesOf } from '#core/celery/settings/setting-notices.ts';
-import { taskQueuesOfApp } from '#core/from-celery/app/task-queues-of-app.ts';
+import { taskQueuesOfApp } from '#core/runs/from-celery/app/task-queues-of-app.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
 import { priorityKeysOf, type AppDescription } from './app-description.ts';
 import { formatYamlComment, formatObjectYaml } from '../../manifest/commented-yaml.ts';

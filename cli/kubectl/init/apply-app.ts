@@ -1,7 +1,7 @@
 // Implements `kubectl arpeggio init --apply`: creates the generated TaskQueues and WorkerPools in the cluster, and
 // prints the next steps. It never overwrites an object that it did not create for the same pool.
 import { plainLine } from '#core/base/plain-text.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { applyObject } from '#io/kube/apply.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources, type Resource } from '#io/kube/resource.ts';

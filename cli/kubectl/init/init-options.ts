@@ -2,7 +2,7 @@
 // the app needs.
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
-import { taskQueueName } from '#core/from-celery/app/task-queue-name.ts';
+import { taskQueueName } from '#core/runs/from-celery/app/task-queue-name.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
 import type { podSettings } from '#core/resources/worker-pool/pod-settings.ts';
 import { workerPoolSpecSchema, type WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';

@@ -2,8 +2,8 @@
 // or applies TaskQueues and WorkerPools for it.
 import { plainLine } from '#core/base/plain-text.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
-import { sharedQueueTroubles } from '#core/why/pools/shared-queues.ts';
-import type { ObjectIdentity, ObservedPool, ObservedQueue } from '#core/why/why.ts';
+import { sharedQueueTroubles } from '#core/reports/why/pools/shared-queues.ts';
+import type { ObjectIdentity, ObservedPool, ObservedQueue } from '#core/reports/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { Unusable } from '../../exit-code.ts';
 import { parseManifests } from '../../manifest/parse-manifests.ts';

@@ -1,7 +1,7 @@
 // Finds the pod fields that answer a refusal by a quota or a policy. `init` tries its pod again with them, and writes
 // them into the pool, whose pods would be refused too.
 import { defined } from '#core/base/defined.ts';
-import { policyFieldsIn } from '#core/why/pools/policy-advice.ts';
+import { policyFieldsIn } from '#core/reports/why/pools/policy-advice.ts';
 import type { PodFields } from './init-options.ts';
 
 type Admitted = { readonly policyFields?: Partial<PodFields> };

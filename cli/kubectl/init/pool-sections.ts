@@ -2,7 +2,7 @@
 // comments.
 import { defined } from '#core/base/defined.ts';
 import { celeryVariables } from '#core/resources/worker-pool/celery-worker.ts';
-import { cudaForkAdvice, cudaForkError } from '#core/why/pools/prefork-advice.ts';
+import { cudaForkAdvice, cudaForkError } from '#core/reports/why/pools/prefork-advice.ts';
 import type { AppDescription } from './app-description.ts';
 import type { SpecSection } from '../../manifest/commented-yaml.ts';
 import type { FilesPlan } from './image-files.ts';

@@ -1,7 +1,7 @@
 // For apps that use celery-once or celery-singleton, `kubectl arpeggio init` suggests replacing their locks with
 // deduplication (`unique` in a TaskQueue). This file builds those suggestions, and the comments on how the behaviour
 // differs.
-import { suggestUniqueForLock, type TaskLock } from '#core/from-celery/app/lock-to-unique.ts';
+import { suggestUniqueForLock, type TaskLock } from '#core/runs/from-celery/app/lock-to-unique.ts';
 import type { AppDescription } from './app-description.ts';
 import type { SpecSection } from '../../manifest/commented-yaml.ts';
 

@@ -1,11 +1,11 @@
 // Resolves the arguments of `kubectl arpeggio logs NAME [STEP] [--failed]` to the tasks whose lines are shown, using
 // the data API and the status of the Workflow.
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
-import { planOf } from '#core/canvas/compile.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { positionsInSpec } from '#core/canvas/spec-positions.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
-import { forEachClientId } from '#core/workflow/publish/client-id.ts';
+import { positionsInSpec } from '#core/runs/canvas/spec-positions.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
+import { forEachClientId } from '#core/runs/workflow/publish/client-id.ts';
 import { canvasOfSpec, outlinedSpec, sealedOutlineOf } from '#io/compression/packed-canvas.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';

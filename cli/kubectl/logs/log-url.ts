@@ -6,7 +6,7 @@ import {
   logUrlAnnotation,
   poolOfAttempt,
   type LogLinkContext,
-} from '#core/logs/log-link.ts';
+} from '#core/tasks/logs/log-link.ts';
 import type { Invocation } from '../invocation.ts';
 import { readWhyContext } from '../find-objects.ts';
 

@@ -1,7 +1,7 @@
 // The `kubectl arpeggio logs` command: prints or follows what the tasks of a run have logged, merged from all worker
 // pods.
 import { setTimeout as pause } from 'node:timers/promises';
-import { ShownLines } from '#core/logs/shown-lines.ts';
+import { ShownLines } from '#core/tasks/logs/shown-lines.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { formatLogLine } from '../../show/log-line.ts';

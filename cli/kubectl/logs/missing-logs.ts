@@ -2,8 +2,8 @@
 // stored, the tracebacks of failed tasks and links to the logs of deleted pods, or else the reason why there is no
 // output.
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { logRetentionHint } from '#core/logs/log-captions.ts';
-import type { ShownLines } from '#core/logs/shown-lines.ts';
+import { logRetentionHint } from '#core/tasks/logs/log-captions.ts';
+import type { ShownLines } from '#core/tasks/logs/shown-lines.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';

@@ -2,8 +2,8 @@
 // arpeggio logs` uses them to complete the pod logs.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { stepSelector } from '#core/logs/id-ranges.ts';
-import { storedLogHeading } from '#core/logs/log-captions.ts';
+import { stepSelector } from '#core/tasks/logs/id-ranges.ts';
+import { storedLogHeading } from '#core/tasks/logs/log-captions.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import { collectionPath } from '#io/kube/resource.ts';

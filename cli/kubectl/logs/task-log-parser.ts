@@ -2,7 +2,7 @@
 // keeps the lines of the selected tasks.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { startsLogRecord } from '#core/celery/log-messages.ts';
-import { headFields, type ShownLine } from '#core/logs/shown-lines.ts';
+import { headFields, type ShownLine } from '#core/tasks/logs/shown-lines.ts';
 import type { LogEntry } from '../../show/log-line.ts';
 
 /** Selects the tasks whose lines are shown. */

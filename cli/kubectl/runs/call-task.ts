@@ -6,7 +6,7 @@ import { apiVersion } from '#core/resources/api-group.ts';
 import { markNumbers } from '#core/resources/workflow/marked-numbers.ts';
 import { problemOfTextIn } from '#core/resources/workflow/unstorable-text.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

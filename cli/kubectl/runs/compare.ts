@@ -11,9 +11,9 @@ import {
   type ComparedRun,
   type Plot,
   type RunTable,
-} from '#core/comparison/run-table.ts';
-import { sortValueRows, type ValueRow, type ValueTable } from '#core/comparison/value-table.ts';
-import { pastSummary, pastValues } from '#core/history/past-run.ts';
+} from '#core/reports/run-table.ts';
+import { sortValueRows, type ValueRow, type ValueTable } from '#core/reports/value-table.ts';
+import { pastSummary, pastValues } from '#core/runs/history/past-run.ts';
 import type { MapResultFields } from '#core/resources/queue-contents/map-result.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { objectPath, collectionPath } from '#io/kube/resource.ts';

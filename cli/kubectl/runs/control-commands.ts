@@ -2,8 +2,8 @@
 // all named objects first, and then patches their specs. `promote` creates the Workflow object of a run that has none.
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { cleanedUpElementsOf } from '#core/why/runs/cleaned-up-elements.ts';
-import { retryPatchOf } from '#core/why/runs/next-round.ts';
+import { cleanedUpElementsOf } from '#core/reports/why/runs/cleaned-up-elements.ts';
+import { retryPatchOf } from '#core/reports/why/runs/next-round.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { patchSpec } from '#io/kube/verbs.ts';

@@ -2,7 +2,7 @@
 // status and the tasks that the data API lists. `kubectl arpeggio get` and `watch` draw their tree from it.
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { StepFailure, StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 
 /** The observed state of one element of a canvas. */
 export interface ObservedElement extends Partial<Omit<StepStatus, 'id' | 'path' | 'name' | 'task' | 'state'>> {

@@ -1,5 +1,5 @@
 // Looks up a past run for the commands of `kubectl arpeggio`, when no Workflow or CanvasRun has the name.
-import type { PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import type { PastWorkflow } from '#core/queues/contents/show-past-workflow.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';

@@ -3,7 +3,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { hasEnded } from '#core/why/runs/has-ended.ts';
+import { hasEnded } from '#core/reports/why/runs/has-ended.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';

@@ -5,7 +5,7 @@ import { stringifyKeepingNumbers } from '#core/base/python-json.ts';
 import { urlKey } from '#core/celery/values/large-value.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { mutableSpecKeys } from '#core/resources/workflow/workflow.ts';
-import { pluralize } from '#core/why/why.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import { Unusable } from '../../exit-code.ts';
 import { serializePulledRun, type PulledResult } from '../../local/pulled-run.ts';
 import { fieldsOf } from '../../manifest/manifest.ts';

@@ -7,11 +7,11 @@ import { exactResultOf, parsedResultOf } from '#core/resources/workflow/exact-re
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import { defined } from '#core/base/defined.ts';
-import { positionsInSpec } from '#core/canvas/spec-positions.ts';
-import type { PositionOf } from '#core/canvas/step-position.ts';
-import { pluginCommand } from '#core/why/suggested-commands.ts';
-import { whyFinalResultIsGone } from '#core/workflow/retention/final-results.ts';
-import { describeFailedElement } from '#core/workflow/status/failure-text.ts';
+import { positionsInSpec } from '#core/runs/canvas/spec-positions.ts';
+import type { PositionOf } from '#core/runs/canvas/step-position.ts';
+import { pluginCommand } from '#core/reports/why/suggested-commands.ts';
+import { whyFinalResultIsGone } from '#core/runs/workflow/retention/final-results.ts';
+import { describeFailedElement } from '#core/runs/workflow/status/failure-text.ts';
 import { endedRunTtlSeconds } from '#io/runs/run-keys.ts';
 import { Unusable } from '../../exit-code.ts';
 import type { Invocation } from '../invocation.ts';

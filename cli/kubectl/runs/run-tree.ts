@@ -2,9 +2,9 @@
 // get` and `watch`.
 import { formatDuration } from '#core/base/format-duration.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { formatElementRow, type GraphElement } from '#core/canvas/graph-element.ts';
-import { describePass } from '#core/workflow/status/describe-pass.ts';
-import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
+import { formatElementRow, type GraphElement } from '#core/runs/canvas/graph-element.ts';
+import { describePass } from '#core/runs/workflow/status/describe-pass.ts';
+import { describeCacheUse } from '#core/tasks/cache/describe-cache-use.ts';
 import { fittingRows, type TreeRow } from '../../graph/tree-rows.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';

@@ -1,10 +1,10 @@
 // Implements `kubectl arpeggio get --search` and `--by-shape`, which find and group runs by what they do.
 import { formatDuration } from '#core/base/format-duration.ts';
-import { formatFailureRate, statisticsByShape } from '#core/history/shape-statistics.ts';
-import type { GroupedRun, ShapeStatistics } from '#core/history/shape-statistics.ts';
-import { searchMatcherOf, textSelectorsOf } from '#core/queue-contents/run-search.ts';
+import { formatFailureRate, statisticsByShape } from '#core/runs/history/shape-statistics.ts';
+import type { GroupedRun, ShapeStatistics } from '#core/runs/history/shape-statistics.ts';
+import { searchMatcherOf, textSelectorsOf } from '#core/queues/contents/run-search.ts';
 import { describeRun, searchTermsOf } from '#core/resources/workflow/run-title.ts';
-import { conditionOf } from '#core/why/why.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
 import { listRuns } from '../find-objects.ts';
 import { scopeOf } from '../fleet/list-objects.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';

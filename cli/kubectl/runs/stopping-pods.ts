@@ -1,6 +1,6 @@
 // Finds out which of the pods that run some tasks are terminating, for the explanations of runs and tasks.
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { stopDeadlineOf } from '#core/why/runs/interruptions.ts';
+import { stopDeadlineOf } from '#core/reports/why/runs/interruptions.ts';
 import { resources } from '#io/kube/resource.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import type { Invocation } from '../invocation.ts';

@@ -1,7 +1,7 @@
 // The `kubectl arpeggio watch` subcommand, which also serves `--watch` and `--wait`. Follows a run until it ends, as a
 // live tree on a terminal and as plain lines elsewhere.
 import { plainLine } from '#core/base/plain-text.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { LiveArea } from '../../show/live-area.ts';
 import type { Invocation } from '../invocation.ts';

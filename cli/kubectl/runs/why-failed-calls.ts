@@ -2,8 +2,8 @@
 // again, and how many were not kept. It asks the data API, because both outlast the verdict in the pool's status.
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { DeadLetterFields } from '#core/resources/queue-contents/dead-letter.ts';
-import { combineWhys } from '#core/why/combine-explanations.ts';
-import type { ObservedQueue, Why } from '#core/why/why.ts';
+import { combineWhys } from '#core/reports/why/combine-explanations.ts';
+import type { ObservedQueue, Why } from '#core/reports/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';

@@ -1,8 +1,8 @@
 // Adds the text of errors to the diagnoses of TaskQueues, for `why` and `doctor`. A status has only the class of an
 // exception, because its message may quote arguments, which not everybody who sees the queue may read.
-import type { TaskFailure } from '#core/attempts/show/show-failure.ts';
+import type { TaskFailure } from '#core/tasks/attempts/show/show-failure.ts';
 import type { Diagnosis } from '#core/resources/task-queue/diagnoses.ts';
-import type { ObservedQueue } from '#core/why/why.ts';
+import type { ObservedQueue } from '#core/reports/why/why.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';

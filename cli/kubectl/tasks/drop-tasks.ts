@@ -1,9 +1,9 @@
 // The `kubectl arpeggio tasks drop` subcommand: removes waiting tasks from their queues through the data API, which
 // ends them as REVOKED. With `--dry-run` it only counts them.
-import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
+import { escapeSelectorValue } from '#core/tasks/attempts/show/selector-value.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
-import { namesText, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import { NameCounts } from '#core/queues/contents/waiting/name-counts.ts';
+import { namesText, numberText } from '#core/queues/contents/waiting/waiting-messages.ts';
 import { Unusable } from '../../exit-code.ts';
 import { isSet, textOption, type Invocation } from '../invocation.ts';
 import { findObject, readWhyContext } from '../find-objects.ts';

@@ -1,7 +1,7 @@
 // Searches the queues for waiting tasks through the data API, for the `tasks` and `why` subcommands of `kubectl
 // arpeggio`.
-import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
-import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
+import { escapeSelectorValue } from '#core/tasks/attempts/show/selector-value.ts';
+import type { QueuedTask } from '#core/queues/contents/show-queued-task.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';

@@ -1,6 +1,6 @@
 // Reads a job, the native canvas that a task id belongs to, and prints it as a tree for `tasks show`, `tree` and `get`.
-import { jobGraphOf } from '#core/attempts/jobs/job-graph.ts';
-import type { CeleryJob } from '#core/attempts/jobs/show-job.ts';
+import { jobGraphOf } from '#core/tasks/attempts/jobs/job-graph.ts';
+import type { CeleryJob } from '#core/tasks/attempts/jobs/show-job.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { JobElement } from '#core/resources/queue-contents/celery-job.ts';

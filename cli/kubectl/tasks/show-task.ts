@@ -1,9 +1,9 @@
 // The `kubectl arpeggio tasks show ID` subcommand: prints the latest attempt of a task, with its job, traceback and
 // log.
-import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
-import { secondsText } from '#core/attempts/show/task-object.ts';
+import type { TaskAttempt } from '#core/tasks/attempts/show/show-attempt.ts';
+import { secondsText } from '#core/tasks/attempts/show/task-object.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
-import { adviceFor } from '#core/why/runs/attempt-advice.ts';
+import { adviceFor } from '#core/reports/why/runs/attempt-advice.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';
 import { Unusable } from '../../exit-code.ts';

@@ -1,7 +1,7 @@
 // The `kubectl arpeggio tasks` subcommand: lists the tasks of any client in tables, and dispatches `tasks show` and
 // `tasks drop`. The data API supplies the data, from the queues and from the attempts that workers record.
-import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
+import { escapeSelectorValue } from '#core/tasks/attempts/show/selector-value.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import { attemptStates } from '#core/resources/queue-contents/task-attempt.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath } from '#io/kube/resource.ts';

@@ -1,6 +1,6 @@
 // The part of `kubectl arpeggio tasks show ID` for a task that has no recorded attempt, or that waits for another one.
 // Prints its position in the queue or its stored result, and the job that it belongs to.
-import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import type { TaskAttempt } from '#core/tasks/attempts/show/show-attempt.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import {
@@ -9,9 +9,9 @@ import {
   parkedText,
   positionText,
   waitText,
-} from '#core/queue-contents/waiting/waiting-messages.ts';
+} from '#core/queues/contents/waiting/waiting-messages.ts';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
-import { taskNotFoundText } from '#core/why/queues/why-unqueued-task.ts';
+import { taskNotFoundText } from '#core/reports/why/queues/why-unqueued-task.ts';
 import { isKubeError, type KubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { readObject } from '#io/kube/verbs.ts';

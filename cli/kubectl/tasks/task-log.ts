@@ -1,10 +1,10 @@
 // Prints the log of a task for `kubectl arpeggio tasks show`, from the log of its worker pod and from the retained logs
 // of its attempts.
-import type { TaskAttempt } from '#core/attempts/show/show-attempt.ts';
+import type { TaskAttempt } from '#core/tasks/attempts/show/show-attempt.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { stepSelector } from '#core/logs/id-ranges.ts';
-import { describeMissingLog } from '#core/logs/log-captions.ts';
-import { ShownLines } from '#core/logs/shown-lines.ts';
+import { stepSelector } from '#core/tasks/logs/id-ranges.ts';
+import { describeMissingLog } from '#core/tasks/logs/log-captions.ts';
+import { ShownLines } from '#core/tasks/logs/shown-lines.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { formatLogLine } from '../../show/log-line.ts';
 import type { Invocation } from '../invocation.ts';

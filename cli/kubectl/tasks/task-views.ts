@@ -1,12 +1,12 @@
 // Defines the tables of `kubectl arpeggio tasks` (list, waiting, failures, summary and workers): the data API resource,
 // filter options and columns of each.
-import { taskAttemptColumns, type TaskAttempt } from '#core/attempts/show/show-attempt.ts';
-import { taskFailureColumns, type TaskFailure } from '#core/attempts/show/show-failure.ts';
-import { taskSummaryColumns, type TaskSummary } from '#core/attempts/show/show-summary.ts';
-import { taskWorkerColumns, type TaskWorker } from '#core/attempts/show/show-worker.ts';
-import type { ApiObject } from '#core/queue-contents/api-object.ts';
-import { queuedTaskColumns, type QueuedTask } from '#core/queue-contents/show-queued-task.ts';
-import type { Column } from '#core/queue-contents/table.ts';
+import { taskAttemptColumns, type TaskAttempt } from '#core/tasks/attempts/show/show-attempt.ts';
+import { taskFailureColumns, type TaskFailure } from '#core/tasks/attempts/show/show-failure.ts';
+import { taskSummaryColumns, type TaskSummary } from '#core/tasks/attempts/show/show-summary.ts';
+import { taskWorkerColumns, type TaskWorker } from '#core/tasks/attempts/show/show-worker.ts';
+import type { ApiObject } from '#core/queues/contents/api-object.ts';
+import { queuedTaskColumns, type QueuedTask } from '#core/queues/contents/show-queued-task.ts';
+import type { Column } from '#core/queues/contents/table.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Resource } from '#io/kube/resource.ts';
 

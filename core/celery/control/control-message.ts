@@ -3,7 +3,7 @@
 import { jsonIn, objectOf, stringOf, type Fields } from '../../base/json-fields.ts';
 import { parsePythonJson } from '../../base/python-json.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { matchesGlob } from '../../routing/glob.ts';
+import { matchesGlob } from '#core/queues/routing/glob.ts';
 import { decodeBase64 } from '../base64.ts';
 import { malformed, type DecodeError } from '../decode-error.ts';
 import { arpeggioSoftwareIdent } from './event.ts';

@@ -1,5 +1,5 @@
 // The columns that `kubectl get` shows for each of Arpeggio's kinds: the `additionalPrinterColumns` of the CRDs.
-import { costCells } from '../../cost/cost-columns.ts';
+import { costCells } from '#core/reports/cost/cost-columns.ts';
 import type { ResourceKind } from '../api-group.ts';
 import { titleAnnotation } from '../workflow/run-title.ts';
 

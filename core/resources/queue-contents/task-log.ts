@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { logStates } from '../../logs/stored-log.ts';
+import { logStates } from '#core/tasks/logs/stored-log.ts';
 
 /**
  * The schema of a TaskLog in the data API: the tail of one attempt's log, retained after its pod is gone. Omits the

@@ -2,7 +2,7 @@
 // status. A sealed Workflow runs only if it still shows exactly what `redactSpec` returns, so any change to that output
 // needs a new prefix in `sealed-run.ts`.
 import { isRawNumber, plainNumber } from '#core/base/json-text.ts';
-import { notShown } from '#core/from-celery/spec/canvas-to-spec.ts';
+import { notShown } from '#core/base/plain-text.ts';
 import { checksumOf, checksumOfSteps } from '../templates/template-reference.ts';
 import { isFields } from '../templates/template-steps.ts';
 import type { Fields } from '../validation/spec-walk.ts';

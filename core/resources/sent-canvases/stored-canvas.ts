@@ -1,6 +1,6 @@
-// The schema of the stored form of a canvas that a Celery client sent: a `Canvas` of core/canvas, with only the fields
-// that the conversion from Celery sets. Any author of a Workflow can write one, and its strings are copied into task
-// messages verbatim, so everything is validated.
+// The schema of the stored form of a canvas that a Celery client sent: a `Canvas` of core/runs/canvas, with only the
+// fields that the conversion from Celery sets. Any author of a Workflow can write one, and its strings are copied into
+// task messages verbatim, so everything is validated.
 import { z } from 'zod';
 import { isPythonJson } from '#core/base/python-json.ts';
 import { mapFailuresSchema, maxFailuresSchema } from '../workflow/max-failures.ts';

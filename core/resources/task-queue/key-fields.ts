@@ -1,7 +1,7 @@
 // The schemas of the TaskQueue fields for keyed queues, and of the related status fields: `perKey` (fairness and limits
 // for each key, such as a tenant), `unique` (deduplication of equal calls) and `maxParked`.
 import { z } from 'zod';
-import { keyPathShape } from '../../traffic/key-rules.ts';
+import { keyPathShape } from '#core/queues/traffic/key-rules.ts';
 import { DEFAULT_MAX_DELAY_FACTOR, DEFAULT_MAX_PARKED } from './key-defaults.ts';
 import { count, positiveDuration, taskName } from '../scalar-schemas.ts';
 

@@ -4,7 +4,7 @@ import type { z } from 'zod';
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { parseRateLimitMs } from '../../celery/rate-limit.ts';
-import { parseKeyPath, type KeyPath, type KeyRules, type UniqueRule } from '../../traffic/key-rules.ts';
+import { parseKeyPath, type KeyPath, type KeyRules, type UniqueRule } from '#core/queues/traffic/key-rules.ts';
 import { DEFAULT_MAX_DELAY_FACTOR, DEFAULT_MAX_PARKED } from './key-defaults.ts';
 import type { perKeySchema, uniqueSchema } from './key-fields.ts';
 

@@ -3,7 +3,7 @@
 import { parseRateLimitMs } from '../../celery/rate-limit.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
-import type { TrafficRules } from '../../traffic/traffic-rules.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { keyRulesOf, type KeyedSpec } from './key-rules-of.ts';
 import type { TaskQueueSpec } from './task-queue.ts';
 

@@ -1,8 +1,8 @@
 // Lets a condition in a WorkflowTemplate read `parameters.NAME`. Each use is replaced by the value as a CEL literal when
 // the template is copied, so a run's conditions depend on nothing but its spec, and no value is read as an expression.
 import { stringifyJson } from '#core/base/json-text.ts';
-import { parseSyntax } from '#core/expressions/read-expression.ts';
-import { callOf, childNodesOf, fieldOf, type Call, type SyntaxNode } from '#core/expressions/syntax.ts';
+import { parseSyntax } from '#core/resources/expressions/read-expression.ts';
+import { callOf, childNodesOf, fieldOf, type Call, type SyntaxNode } from '#core/resources/expressions/syntax.ts';
 import { numberTextOf } from '../workflow/marked-numbers.ts';
 
 const variable = 'parameters';

@@ -4,7 +4,7 @@ import type { z } from 'zod';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { isRawNumber } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { parseRetryCondition } from '#core/expressions/retry-condition.ts';
+import { parseRetryCondition } from '#core/resources/expressions/retry-condition.ts';
 import { repeatSchema } from '#core/resources/workflow/repeat.ts';
 import { withoutEmptyKeys } from './empty-keys.ts';
 import { elementLeaves } from '../workflow/element.ts';

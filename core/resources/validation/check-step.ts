@@ -1,6 +1,6 @@
 // Validates the fields that any element of a Workflow spec can have as a step, such as `name`, `when` and `dependsOn`,
 // and rejects them where they are not allowed.
-import { parseCondition } from '#core/expressions/condition.ts';
+import { parseCondition } from '#core/resources/expressions/condition.ts';
 import { checkLeaves, type CheckContext } from './check-fields.ts';
 import { stepFields } from '../workflow/element.ts';
 import { addProblem, type Fields, type SpecWalk } from './spec-walk.ts';

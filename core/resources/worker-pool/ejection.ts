@@ -1,7 +1,7 @@
 // The schemas of `spec.ejection` and `status.ejections` of a WorkerPool: when a pod that keeps failing tasks is taken
 // out of service, and which pods have been.
 import { z } from 'zod';
-import { ejectionReasons, ejectionStates } from '#core/attempts/ejection.ts';
+import { ejectionReasons, ejectionStates } from '#core/tasks/attempts/ejection.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
 
 export const maxEjectionsInStatus = 20;

@@ -2,7 +2,7 @@
 // or autoscaling. The CRD and the reference documentation are generated from these schemas.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
-import { keepLogsModes } from '../../logs/stored-log.ts';
+import { keepLogsModes } from '#core/tasks/logs/stored-log.ts';
 import type { apiVersion } from '../api-group.ts';
 import { adaptiveStatusSchema, policySchema, unusedPodsSchema } from './adaptive.ts';
 import { beatStatusSchema } from './beat-status.ts';

@@ -1,7 +1,7 @@
 // The schema of a Workflow's `status.cost`: the seconds of worker slots and GPUs that the run used, in total and for
 // each step.
 import { z } from 'zod';
-import { costLimits } from '../../cost/cost-limits.ts';
+import { costLimits } from '#core/reports/cost/cost-limits.ts';
 import { count } from '../scalar-schemas.ts';
 import { gpuFiguresSchema } from '../worker-pool/gpus.ts';
 

@@ -23,7 +23,7 @@ export type ElementKind = (typeof elementKinds)[number];
 export interface Element extends Partial<StepSignature>, WaitSpec {
   /** Unique in the run; never at the root. */
   readonly name?: string;
-  /** A CEL expression for `parseCondition` in core/expressions; never at the root. */
+  /** A CEL expression for `parseCondition` in core/resources/expressions; never at the root. */
   readonly when?: string;
   /** `Fail` when absent; never at the root. */
   readonly onFailure?: FailurePolicy;

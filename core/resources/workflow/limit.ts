@@ -1,5 +1,5 @@
 // The schemas of `spec.limit`, which limits how many runs with the same name and key are in progress, and of
-// `status.ticket`, which orders the runs that wait. `core/workflow/admission/limit-queue.ts` applies them.
+// `status.ticket`, which orders the runs that wait. `core/runs/workflow/admission/limit-queue.ts` applies them.
 import { z } from 'zod';
 import { count, objectName } from '../scalar-schemas.ts';
 

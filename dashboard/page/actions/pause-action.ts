@@ -1,4 +1,4 @@
-import { patchCommand } from '#core/why/suggested-commands.ts';
+import { patchCommand } from '#core/reports/why/suggested-commands.ts';
 import { arpeggioPath, patch } from '../connection/request.ts';
 import type { Action } from './action.ts';
 

@@ -1,6 +1,6 @@
 // The "Send again" button on the pages of a failed task and of a failure group. It looks up the dead letters of the
 // failed tasks, and says so if none were retained.
-import { matchesErrorPattern } from '#core/attempts/error-pattern.ts';
+import { matchesErrorPattern } from '#core/tasks/attempts/error-pattern.ts';
 import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import { lists } from '../connection/live-lists.ts';
 import { useObservable } from '../connection/observable.ts';

@@ -1,6 +1,6 @@
 // The dialog that scales a WorkerPool from the pool's page.
 import { useState, type SyntheticEvent } from 'react';
-import { patchCommand } from '#core/why/suggested-commands.ts';
+import { patchCommand } from '#core/reports/why/suggested-commands.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { describeFailedAction, Problem } from '../connection/problem.ts';
 import { arpeggioPath, patch, readJson } from '../connection/request.ts';

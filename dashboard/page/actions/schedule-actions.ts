@@ -1,7 +1,7 @@
 // The actions that the Schedules page offers for a CronWorkflow: suspend or resume it, and start a run now.
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import { manualRunOf } from '#core/schedules/manual-run.ts';
-import { patchCommand } from '#core/why/suggested-commands.ts';
+import { manualRunOf } from '#core/runs/schedules/manual-run.ts';
+import { patchCommand } from '#core/reports/why/suggested-commands.ts';
 import { Problem } from '../connection/problem.ts';
 import { arpeggioPath, createWorkflow, patch, readLosslessJson } from '../connection/request.ts';
 import type { Action } from './action.ts';

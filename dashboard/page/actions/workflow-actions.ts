@@ -3,8 +3,8 @@
 // spec.
 import { apiVersion } from '#core/resources/api-group.ts';
 import { copyOfRun } from '#core/resources/workflow/copy-of-run.ts';
-import { patchCommand, pluginCommand, pluralOfRun } from '#core/why/suggested-commands.ts';
-import { retryableStates, retryPatchOf } from '#core/why/runs/next-round.ts';
+import { patchCommand, pluginCommand, pluralOfRun } from '#core/reports/why/suggested-commands.ts';
+import { retryableStates, retryPatchOf } from '#core/reports/why/runs/next-round.ts';
 import { isCanvasRun } from '#core/resources/queue-contents/is-canvas-run.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import { isConfidential } from '#core/resources/sealing/sealed-run.ts';

@@ -2,7 +2,7 @@
 // API for the per-minute values of up to 24 hours.
 import { useMemo } from 'react';
 import type { PoolPoint, QueuePoint } from '#core/resources/queue-contents/trend.ts';
-import { minuteMs } from '#core/trends/trend-codec.ts';
+import { minuteMs } from '#core/reports/trend-codec.ts';
 import type { RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
 import { useMinute } from '../connection/use-now.ts';

@@ -1,9 +1,9 @@
 // The dashboard page that compares the past runs of a template or schedule: a plot of one number over time, and a table
 // of parameters and results.
 import { useMemo } from 'react';
-import { buildRunTable, comparedRunsQuery, plotOf, plottableColumnsOf } from '#core/comparison/run-table.ts';
-import type { ComparedRun, RunTable } from '#core/comparison/run-table.ts';
-import type { ValueRow } from '#core/comparison/value-table.ts';
+import { buildRunTable, comparedRunsQuery, plotOf, plottableColumnsOf } from '#core/reports/run-table.ts';
+import type { ComparedRun, RunTable } from '#core/reports/run-table.ts';
+import type { ValueRow } from '#core/reports/value-table.ts';
 import { readResultOf } from '#core/base/read-result.ts';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import { dataPath, parseLosslessJson, readPage } from '../connection/request.ts';

@@ -1,7 +1,7 @@
 // Shows a table of inputs and results, which the user sorts by a column. The URL's query has the order, so that a link
 // opens the same table.
 import { useMemo, type CSSProperties, type ReactNode } from 'react';
-import { sortValueRows, type ValueRow, type ValueTable } from '#core/comparison/value-table.ts';
+import { sortValueRows, type ValueRow, type ValueTable } from '#core/reports/value-table.ts';
 import { hrefWithQuery, type Route } from '../address/routes.ts';
 import { StateLabel } from '../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';

@@ -1,8 +1,8 @@
 // Polls the CronWorkflows and WorkflowTemplates of the selected namespaces, and provides them to the menu and the
 // overview through a React context. The change stream does not carry these kinds.
 import { createContext, useMemo, type ReactNode } from 'react';
-import type { ObservedSchedule } from '#core/why/why-schedule.ts';
-import type { ObservedTemplate } from '#core/why/why-template.ts';
+import type { ObservedSchedule } from '#core/reports/why/why-schedule.ts';
+import type { ObservedTemplate } from '#core/reports/why/why-template.ts';
 import { readResultOf } from '#core/base/read-result.ts';
 import { readAcrossNamespaces, type List } from './fan-out.ts';
 import { useNamespaces } from './namespace.ts';

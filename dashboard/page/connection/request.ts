@@ -2,7 +2,7 @@
 // that the server proxies to the Kubernetes API and the data API.
 import { parseWarningHeader } from '#core/base/http-warnings.ts';
 import { parseJson } from '#core/base/json-text.ts';
-import { escapeName } from '#core/queue-contents/escape-name.ts';
+import { escapeName } from '#core/queues/contents/escape-name.ts';
 import { asProblem, Problem, problemOf } from './problem.ts';
 import { token } from './token.ts';
 

@@ -1,6 +1,6 @@
 // The table in which the dashboard shows costs, which are durations such as the time of worker slots and GPUs.
 import type { ReactNode } from 'react';
-import { formatGpuFigures } from '#core/gpus/gpu-use.ts';
+import { formatGpuFigures } from '#core/pools/gpu-use.ts';
 import type { GpuFigures } from '#core/resources/worker-pool/gpus.ts';
 import { formatTimeSpan } from '../text/format-time.ts';
 

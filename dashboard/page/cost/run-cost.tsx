@@ -1,8 +1,8 @@
 // Shows how much time of worker slots and GPUs a run and each of its steps used. This is the Cost tab of a Workflow,
 // and the cost section of a past run.
 import { useMemo } from 'react';
-import { numberedElements, type GraphElement } from '#core/canvas/graph-element.ts';
-import { costNumbersOf } from '#core/cost/run-cost.ts';
+import { numberedElements, type GraphElement } from '#core/runs/canvas/graph-element.ts';
+import { costNumbersOf } from '#core/reports/cost/run-cost.ts';
 import type { CostReport, UsageReport } from '#core/resources/workflow/cost.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,7 +1,7 @@
 // The dashboard's Costs page: the time of GPUs and worker slots of each namespace and pool over a period, split into
 // runs, tasks outside any run, and idle time.
 import { Fragment } from 'react';
-import { costParts } from '#core/cost/charges.ts';
+import { costParts } from '#core/reports/cost/charges.ts';
 import type { Route } from '../address/routes.ts';
 import { CostTable, gpuUseColumns, gpuUseTexts, type CostRow } from '../cost/cost-table.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';

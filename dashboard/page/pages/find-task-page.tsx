@@ -2,7 +2,7 @@
 // it also finds tasks that ran outside a pool.
 import { useContext, useState, type ReactNode, type SyntheticEvent } from 'react';
 import type { TaskResultFields } from '#core/resources/queue-contents/task-result.ts';
-import { whyFinalResultIsGone } from '#core/workflow/retention/final-results.ts';
+import { whyFinalResultIsGone } from '#core/runs/workflow/retention/final-results.ts';
 import { pageHref, hrefWithQuery, type Route } from '../address/routes.ts';
 import { findInNamespaces } from '../connection/fan-out.ts';
 import { useNamespaces } from '../connection/namespace.ts';

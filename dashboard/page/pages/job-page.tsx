@@ -1,8 +1,8 @@
 // The dashboard's page for a job: the native canvas that a task id belongs to, as a graph with the log of each step.
 import { useMemo } from 'react';
-import { jobGraphOf } from '#core/attempts/jobs/job-graph.ts';
-import type { CeleryJob } from '#core/attempts/jobs/show-job.ts';
-import { secondsText } from '#core/attempts/show/task-object.ts';
+import { jobGraphOf } from '#core/tasks/attempts/jobs/job-graph.ts';
+import type { CeleryJob } from '#core/tasks/attempts/jobs/show-job.ts';
+import { secondsText } from '#core/tasks/attempts/show/task-object.ts';
 import { defined } from '#core/base/defined.ts';
 import type { JobElement } from '#core/resources/queue-contents/celery-job.ts';
 import { hrefWithQuery, pageHref, type RouteOf } from '../address/routes.ts';

@@ -1,9 +1,9 @@
 // The dashboard page for one WorkerPool: its size and the reason for it, charts, scaling history and pods, with buttons
 // to scale and pause it.
 import { useState, type ReactNode } from 'react';
-import { formatGpuFigures } from '#core/gpus/gpu-use.ts';
+import { formatGpuFigures } from '#core/pools/gpu-use.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { whyGpuUseIsUnknown } from '#core/why/pools/pool-gpus.ts';
+import { whyGpuUseIsUnknown } from '#core/reports/why/pools/pool-gpus.ts';
 import type { PoolRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pauseAction } from '../actions/pause-action.ts';

@@ -1,7 +1,7 @@
 // The dashboard page for one TaskQueue: its depth and rates, charts, the pools that serve it, and the tasks at the head
 // of the queue.
-import { isKeyed } from '#core/queue-contents/waiting/expected-wait.ts';
-import { parkedText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import { isKeyed } from '#core/queues/contents/waiting/expected-wait.ts';
+import { parkedText } from '#core/queues/contents/waiting/waiting-messages.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
 import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import type { QueueRow } from '../../messages.ts';

@@ -1,6 +1,6 @@
 import { Fragment } from 'react';
-import { flattenWhy } from '#core/why/combine-explanations.ts';
-import type { Why } from '#core/why/why.ts';
+import { flattenWhy } from '#core/reports/why/combine-explanations.ts';
+import type { Why } from '#core/reports/why/why.ts';
 import { CopyCommand } from './copy-command.tsx';
 
 /** Shows why a run, queue or pool is blocked: a sentence for each cause, and a command that helps to fix it. */

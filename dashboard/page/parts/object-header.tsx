@@ -1,7 +1,7 @@
 // The header of the page of a queue, pool, template or past run: breadcrumb, name, action buttons, state, and the
 // diagnosis if there is one.
 import type { ReactNode } from 'react';
-import type { Why } from '#core/why/why.ts';
+import type { Why } from '#core/reports/why/why.ts';
 import { StateLabel } from './state-icon.tsx';
 import { Diagnosis } from './diagnosis.tsx';
 

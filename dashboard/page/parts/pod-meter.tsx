@@ -1,4 +1,4 @@
-import { faultInConditions } from '#core/why/pools/pool-blockers.ts';
+import { faultInConditions } from '#core/reports/why/pools/pool-blockers.ts';
 import type { PoolRow } from '../../messages.ts';
 
 /** A bar that shows a pool's ready pods and its starting or stuck pods, relative to its maximum size. */

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { describeBeatFailures } from '#core/why/pools/beat-trouble.ts';
+import { describeBeatFailures } from '#core/reports/why/pools/beat-trouble.ts';
 import { RelativeTime } from '../parts/relative-time.tsx';
 
 /** Renders nothing for a pool without `celery.beat`. */

@@ -1,5 +1,5 @@
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { describeResizes } from '#core/why/pools/scaling-decision-text.ts';
+import { describeResizes } from '#core/reports/why/pools/scaling-decision-text.ts';
 import { EventList } from '../events/event-list.tsx';
 import { RelativeTime } from '../parts/relative-time.tsx';
 

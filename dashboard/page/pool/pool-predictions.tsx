@@ -1,7 +1,7 @@
 // The section of a pool's page about predictive scaling. It lists the predicted work for which `startAhead` has started
 // or kept pods.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { describePrediction } from '#core/scaling/ahead/prediction-text.ts';
+import { describePrediction } from '#core/pools/scaling/ahead/prediction-text.ts';
 import { useNow } from '../connection/use-now.ts';
 import { RelativeTime } from '../parts/relative-time.tsx';
 

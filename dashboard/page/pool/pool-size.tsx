@@ -1,6 +1,6 @@
 // The parts of a pool's page that show what the adaptive scaling policy achieves, and why the pool has its size.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { describeScalingDecision } from '#core/why/pools/scaling-decision-text.ts';
+import { describeScalingDecision } from '#core/reports/why/pools/scaling-decision-text.ts';
 
 /** Labels and values for the page's row of figures. Empty for other policies. */
 export function adaptiveFigures({ status }: WorkerPool): readonly (readonly [string, string])[] {

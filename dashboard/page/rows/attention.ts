@@ -1,10 +1,10 @@
 // Computes the "Needs attention" list of the overview page, and its badge in the menu. It applies the checks of
 // `kubectl arpeggio doctor` to the live lists, and yields one entry for each root cause.
 import type { ResourceKind } from '#core/resources/api-group.ts';
-import { hasFailed, withFailedRuns, type RunOutcome } from '#core/why/doctor/failed-runs.ts';
-import { findTroubles, type Finding, type ObservedNamespace, type Subject } from '#core/why/doctor/troubles.ts';
-import { pluginCommand } from '#core/why/suggested-commands.ts';
-import { pluralize, type ObservedRun, type Why } from '#core/why/why.ts';
+import { hasFailed, withFailedRuns, type RunOutcome } from '#core/reports/why/doctor/failed-runs.ts';
+import { findTroubles, type Finding, type ObservedNamespace, type Subject } from '#core/reports/why/doctor/troubles.ts';
+import { pluginCommand } from '#core/reports/why/suggested-commands.ts';
+import { pluralize, type ObservedRun, type Why } from '#core/reports/why/why.ts';
 import { defined } from '#core/base/defined.ts';
 import { headingOf } from '#core/resources/workflow/run-title.ts';
 import type { QueueRow, WorkflowRow } from '../../messages.ts';

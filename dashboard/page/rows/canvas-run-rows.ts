@@ -1,7 +1,7 @@
 // Helpers that add CanvasRuns (runs without a Workflow object) to the dashboard's list of Workflows: which namespaces
 // to query, with which selectors, and how to merge the rows.
-import { canvasRunListSelectors } from '#core/queue-contents/select-canvas-runs.ts';
-import { textSelectorsOf } from '#core/queue-contents/run-search.ts';
+import { canvasRunListSelectors } from '#core/queues/contents/select-canvas-runs.ts';
+import { textSelectorsOf } from '#core/queues/contents/run-search.ts';
 import type { QueueRow, WorkflowRow } from '../../messages.ts';
 import { newestFirst } from './row-store.ts';
 

@@ -2,10 +2,10 @@
 // same logic as `kubectl arpeggio why`.
 import { truncateText } from '#core/base/truncate.ts';
 import { plainLine } from '#core/base/plain-text.ts';
-import { combineSeriousTroubles } from '#core/why/combine-explanations.ts';
-import { poolTroubles, whyPool } from '#core/why/pools/why-pool.ts';
-import { queueTroubles, whyQueue } from '#core/why/queues/why-queue.ts';
-import { conditionOf, isBlockingCause, type WhyContext, type Why } from '#core/why/why.ts';
+import { combineSeriousTroubles } from '#core/reports/why/combine-explanations.ts';
+import { poolTroubles, whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { queueTroubles, whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import { conditionOf, isBlockingCause, type WhyContext, type Why } from '#core/reports/why/why.ts';
 import type { PoolRow, QueueRow } from '../../messages.ts';
 import type { LiveLists } from './row-store.ts';
 
@@ -48,7 +48,7 @@ function rowsIn<Row extends { readonly namespace: string }>(
   return groups.get(namespace) as readonly Row[] | undefined;
 }
 
-/** The same rows yield the same array, so that `core/why` indexes it only once. */
+/** The same rows yield the same array, so that `core/reports/why` indexes it only once. */
 const observedLists = new WeakMap<readonly object[], readonly unknown[]>();
 
 function observedOf<Observed>(

@@ -1,7 +1,7 @@
 // Filters the dashboard's list of Workflows by search text and by state category, and counts the runs in each category.
-import { searchMatcherOf } from '#core/queue-contents/run-search.ts';
+import { searchMatcherOf } from '#core/queues/contents/run-search.ts';
 import { searchTermsOf } from '#core/resources/workflow/run-title.ts';
-import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
+import { scheduleLabel } from '#core/runs/schedules/scheduled-run.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { hasEnded, stateStyleOf } from '../text/state-styles.ts';
 

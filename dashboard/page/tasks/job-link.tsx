@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import type { CeleryJob } from '#core/attempts/jobs/show-job.ts';
+import type { CeleryJob } from '#core/tasks/attempts/jobs/show-job.ts';
 import { pageHref } from '../address/routes.ts';
 import { findInNamespaces } from '../connection/fan-out.ts';
 import { useNamespaces } from '../connection/namespace.ts';

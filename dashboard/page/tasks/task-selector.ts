@@ -1,5 +1,5 @@
 // Converts the filters of the dashboard's task pages into Kubernetes field selectors for the data API.
-import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
+import { escapeSelectorValue } from '#core/tasks/attempts/show/selector-value.ts';
 import type { Query } from '../address/routes.ts';
 
 /**

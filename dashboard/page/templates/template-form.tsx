@@ -6,7 +6,7 @@ import { stringifyJson } from '#core/base/json-text.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { textOfValue, valueOfText, problemOfValue, type Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { actionStatus } from '../actions/action-buttons.tsx';
 import { guardAgainstSecondClick } from '../actions/click-guard.ts';
 import { showNewRun } from '../actions/workflow-actions.ts';

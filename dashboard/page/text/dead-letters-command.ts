@@ -1,6 +1,6 @@
 // Builds the `kubectl arpeggio dead` command that is equivalent to a bulk action on dead letters in the dashboard.
 import type { DeadLetterFields } from '#core/resources/queue-contents/dead-letter.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 
 type DeadLetterSummary = Pick<DeadLetterFields, 'queue' | 'task' | 'reason'> & {
   readonly metadata: { readonly name: string; readonly namespace: string };

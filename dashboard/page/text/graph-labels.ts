@@ -1,6 +1,6 @@
 // Labels for the maps and groups in the graph of a run: how a map divides its items, and the `maxParallel` and
 // `maxFailures` limits.
-import type { ElementLimits, GraphElement } from '#core/canvas/graph-element.ts';
+import type { ElementLimits, GraphElement } from '#core/runs/canvas/graph-element.ts';
 
 /** Describes one member of a map, such as `for each batch of 64`. */
 export function describeMapMember({ batch, chunk }: ElementLimits = {}): string {

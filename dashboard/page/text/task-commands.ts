@@ -1,6 +1,6 @@
 // Builds the kubectl commands that print a task's result and log, for users to copy from the dashboard. Task ids are
 // shell-quoted, because a Celery client can choose any text as an id.
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 
 export function resultCommand(namespace: string, taskId: string): string {
   return `kubectl get taskresult ${shellQuote(taskId)} -n ${namespace} -o yaml`;

@@ -1,5 +1,5 @@
 // The section of a queue's page that counts its waiting tasks by task name, with a button to drop all tasks of a name.
-import { numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import { numberText } from '#core/queues/contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { QueueRow } from '../../messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';

@@ -1,9 +1,9 @@
 // The section of a keyed queue's page that lists the keys (`perKey` or `unique`) with the most tasks, with their
 // waiting, running and deduplicated counts.
-import { keyCell, numberText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import { keyCell, numberText } from '#core/queues/contents/waiting/waiting-messages.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { BusyKey } from '#core/resources/queue-contents/parked.ts';
-import { keyRuleWarnings, keysText } from '#core/why/queues/why-keys.ts';
+import { keyRuleWarnings, keysText } from '#core/reports/why/queues/why-keys.ts';
 import type { QueueRow } from '../../messages.ts';
 import { asProblem } from '../connection/problem.ts';
 import { dataPath, readJson } from '../connection/request.ts';

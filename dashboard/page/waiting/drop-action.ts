@@ -1,8 +1,8 @@
 // The dashboard actions that drop waiting tasks from a queue through the data API. Dropped tasks never run, and end as
 // REVOKED.
 import { chunksOf } from '#core/base/chunks.ts';
-import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import type { QueuedTask } from '#core/queues/contents/show-queued-task.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import type { Action } from '../actions/action.ts';
 import { Problem } from '../connection/problem.ts';
 import { dataPath, readList, readPage } from '../connection/request.ts';

@@ -1,14 +1,14 @@
 // The section of the dashboard's overview that warns about stray queues: queues in the broker that have waiting tasks
 // but no TaskQueue.
-import { strayLabel, type Backlog } from '#core/queue-contents/show-backlog.ts';
-import { whyStray } from '#core/why/queues/why-stray.ts';
+import { strayLabel, type Backlog } from '#core/queues/contents/show-backlog.ts';
+import { whyStray } from '#core/reports/why/queues/why-stray.ts';
 import { readAcrossNamespaces } from '../connection/fan-out.ts';
 import { dataPath, readList, type ItemPage } from '../connection/request.ts';
 import { useRead } from '../connection/use-remote.ts';
 import { Diagnosis } from '../parts/diagnosis.tsx';
 import { DataWarnings } from '../parts/loaded.tsx';
 import { useNamespacesWithQueues } from '../tasks/task-lists.ts';
-import type { Why } from '#core/why/why.ts';
+import type { Why } from '#core/reports/why/why.ts';
 
 /** The interval is long, because each request scans the keys of Redis. */
 const REFRESH_MS = 300_000;

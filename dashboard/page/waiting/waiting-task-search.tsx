@@ -1,8 +1,8 @@
 // Searches the queues for waiting tasks that match a page's filter, and shows the first few with their position and
 // buttons to drop them.
 import { useEffect } from 'react';
-import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
-import { positionText } from '#core/queue-contents/waiting/waiting-messages.ts';
+import type { QueuedTask } from '#core/queues/contents/show-queued-task.ts';
+import { positionText } from '#core/queues/contents/waiting/waiting-messages.ts';
 import { ActionButtons } from '../actions/action-buttons.tsx';
 import { pageHref, type Query } from '../address/routes.ts';
 import { readAcrossNamespaces } from '../connection/fan-out.ts';

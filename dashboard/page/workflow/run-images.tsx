@@ -1,6 +1,6 @@
 // Shows which images the steps of a run ran, and warns if they ran on older pods or on several releases of one pool.
-import { numberedElements } from '#core/canvas/graph-element.ts';
-import { imageLabel, releaseWarnings } from '#core/releases/run-images.ts';
+import { numberedElements } from '#core/runs/canvas/graph-element.ts';
+import { imageLabel, releaseWarnings } from '#core/pools/releases/run-images.ts';
 import type { RanImage, RunImage } from '#core/resources/workflow/releases.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { DetailList, type Detail } from '../parts/detail-list.tsx';

@@ -1,7 +1,7 @@
 // The view "By shape" of the pages Workflows and Past runs: one row for all listed runs with the same tasks.
 import { useMemo } from 'react';
-import { formatFailureRate, statisticsByShape } from '#core/history/shape-statistics.ts';
-import type { GroupedRun, ShapeStatistics } from '#core/history/shape-statistics.ts';
+import { formatFailureRate, statisticsByShape } from '#core/runs/history/shape-statistics.ts';
+import type { GroupedRun, ShapeStatistics } from '#core/runs/history/shape-statistics.ts';
 import { hrefWithQuery, type Route } from '../address/routes.ts';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { VirtualTable, type Column } from '../parts/virtual-table.tsx';

@@ -6,7 +6,7 @@ import { exactResultOf } from '#core/resources/workflow/exact-result.ts';
 import { stringifyUnmarked } from '#core/resources/workflow/marked-numbers.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { pluralOfRun } from '#core/why/suggested-commands.ts';
+import { pluralOfRun } from '#core/reports/why/suggested-commands.ts';
 import { isSealed } from '#core/resources/sealing/sealed-run.ts';
 import { pageHref } from '../address/routes.ts';
 import { CopyCommand } from '../parts/copy-command.tsx';

@@ -1,7 +1,7 @@
 // Shows where a step is in its run: its path in the spec, or in a sent canvas its position as the author wrote it.
 import { createContext, useContext, useMemo, type ReactNode } from 'react';
-import { positionsInSpec } from '#core/canvas/spec-positions.ts';
-import { noPositions, positionOrPath } from '#core/canvas/step-position.ts';
+import { positionsInSpec } from '#core/runs/canvas/spec-positions.ts';
+import { noPositions, positionOrPath } from '#core/runs/canvas/step-position.ts';
 
 const PositionsContext = createContext(noPositions);
 

@@ -2,9 +2,9 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPool, WorkerPoolSpec, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
-import { failedEntries } from '#core/why/pools/beat-trouble.ts';
-import { describeScalingDecision } from '#core/why/pools/scaling-decision-text.ts';
-import type { ObservedPool } from '#core/why/why.ts';
+import { failedEntries } from '#core/reports/why/pools/beat-trouble.ts';
+import { describeScalingDecision } from '#core/reports/why/pools/scaling-decision-text.ts';
+import type { ObservedPool } from '#core/reports/why/why.ts';
 import type { PoolRow } from '../../messages.ts';
 import { identityOf, isConditionTrue, rowMetadataOf, rowSentenceOf } from './row-fields.ts';
 

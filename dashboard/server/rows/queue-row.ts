@@ -1,8 +1,8 @@
 // Converts a TaskQueue to the compact row that the dashboard's server streams to browsers.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { parseRatePerSecond } from '#core/traffic/queue-flow.ts';
-import { conditionOf, type ObservedQueue } from '#core/why/why.ts';
+import { parseRatePerSecond } from '#core/queues/traffic/queue-flow.ts';
+import { conditionOf, type ObservedQueue } from '#core/reports/why/why.ts';
 import type { QueueRow } from '../../messages.ts';
 import { identityOf, isConditionTrue, rowMetadataOf } from './row-fields.ts';
 

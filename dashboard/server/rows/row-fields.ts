@@ -4,7 +4,7 @@ import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { ObjectMetadata } from '#core/resources/object-metadata.ts';
-import type { ObservedQueue } from '#core/why/why.ts';
+import type { ObservedQueue } from '#core/reports/why/why.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 
 /** The fields that every row has. */

@@ -1,9 +1,9 @@
 // Converts a worker pod to the compact row that the dashboard's server streams to browsers, including why the pod is
 // not running or how its container last ended.
 import { defined } from '#core/base/defined.ts';
-import { startupFailedPrefix, withoutUserText } from '#core/execution/startup-report.ts';
+import { startupFailedPrefix, withoutUserText } from '#core/tasks/execution/startup-report.ts';
 import { defaultContainerAnnotation, findMainContainer, poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
-import { stopDeadlineOf, type StoppablePod } from '#core/why/runs/interruptions.ts';
+import { stopDeadlineOf, type StoppablePod } from '#core/reports/why/runs/interruptions.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import type { WorkerRow } from '../../messages.ts';
 import { isConditionTrue, rowMetadataOf, rowSentenceOf, falseConditionMessage } from './row-fields.ts';

@@ -3,11 +3,11 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { queuesBlocking } from '#core/why/doctor/run-troubles.ts';
-import { isRunBlocked } from '#core/why/runs/cause-in-status.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { queuesBlocking } from '#core/reports/why/doctor/run-troubles.ts';
+import { isRunBlocked } from '#core/reports/why/runs/cause-in-status.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import { describeRun } from '#core/resources/workflow/run-title.ts';
-import { conditionOf } from '#core/why/why.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { rowMetadataOf, rowSentenceOf } from './row-fields.ts';
 

@@ -10,7 +10,7 @@
 -- This many failures in a row pause a pod, and as many more eject it. The pause outlasts a rate limit per second.
 local MIN_STREAK, PAUSE_MS = 3, 1000
 -- A pod whose first attempts of a task all fail pauses whenever its streak suffices for a verdict, so that the operator
--- can undo its release before it has failed a whole backlog. The thresholds come from `core/release-health/`.
+-- can undo its release before it has failed a whole backlog. The thresholds come from `core/pools/releases/`.
 local VERDICT_PAUSE_MS = 15000
 -- Each period ends with another failed task if the pod is still broken, so the periods grow quickly.
 local FIRST_PERIOD_MS, GROWTH, MAX_PERIOD_MS = 15000, 8, 8 * 3600000

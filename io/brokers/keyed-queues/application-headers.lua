@@ -1,6 +1,6 @@
 -- Part of `open-key-queues.lua`: compares the application's own message headers for deduplication (`unique`).
 -- Multi-tenant apps carry the tenant in a header, so calls whose headers differ must not share an outcome.
--- `core/traffic/ignored-headers.ts` has the rule, which the result cache applies too.
+-- `core/queues/traffic/ignored-headers.ts` has the rule, which the result cache applies too.
 
 -- Uses `messages` (`read-message.lua`).
 local function openApplicationHeaders(messages)

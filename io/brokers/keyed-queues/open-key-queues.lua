@@ -1,7 +1,7 @@
 -- The core of keyed queues (`perKey` or `unique`). A Redis list offers only its oldest message, so a key at its limit
 -- would block all keys behind it. Messages are therefore parked: moved from the queue's lists into one queue per key
 -- (`line` in Redis keys and fields). The workers' claim scripts and the operator's scripts include this file.
--- `core/traffic/key-rules.ts` defines the two options, which the code calls key rules.
+-- `core/queues/traffic/key-rules.ts` defines the two options, which the code calls key rules.
 --
 -- The Redis keys, after the prefix `BrokerKeys.keyQueues`:
 -- - state: a hash of counters and settings, described in `store.lua`.

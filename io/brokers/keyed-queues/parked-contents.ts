@@ -1,7 +1,7 @@
 // Counts, inspects and purges the messages that wait (are parked) in the per-key queues of one TaskQueue in Redis, for
 // commands that show a queue's contents to users. It wraps the Lua scripts of this folder.
 import type { Redis } from 'ioredis';
-import type { KeyCount, KeyCounts } from '#core/queue-contents/waiting/busiest-keys.ts';
+import type { KeyCount, KeyCounts } from '#core/queues/contents/waiting/busiest-keys.ts';
 import type { KeyCycle } from '#core/resources/queue-contents/parked.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { BrokerKeys } from '../broker-keys.ts';

@@ -5,7 +5,7 @@ import { inspectRequest } from '#core/celery/control/inspection.ts';
 import { queueKey, queueKeys } from '#core/celery/queue-key.ts';
 import { markLost, type Loss } from '#core/celery/headers/redelivery.ts';
 import { suspicionIn, type Suspicion } from '#core/celery/headers/suspicion.ts';
-import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { Broker, ControlHandler, DeadLetter, Delivery, Publication, WorkerEnd } from '../broker.ts';
 import { findTaskHolders, type TaskHolders } from '../task-holders.ts';
 import { parseTag } from '../delivery-tag.ts';

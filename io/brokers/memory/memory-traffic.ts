@@ -1,8 +1,13 @@
 // Enforces the traffic rules of queues (pause, `maxInFlight`, rate limit and weight) for the in-memory broker, as
 // `queue-rules.lua` does in Redis.
 import { defined } from '#core/base/defined.ts';
-import { nextStartAfter, startsWithin, storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
-import { weightedShuffle } from '#core/traffic/weighted-order.ts';
+import {
+  nextStartAfter,
+  startsWithin,
+  storedRulesText,
+  type TrafficRules,
+} from '#core/queues/traffic/traffic-rules.ts';
+import { weightedShuffle } from '#core/queues/traffic/weighted-order.ts';
 import type { StoredRules } from '../broker-depths.ts';
 
 /** Stores the rules of each queue, and when its rate limit allows the next start. */

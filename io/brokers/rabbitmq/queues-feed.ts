@@ -1,6 +1,6 @@
 // Fetches messages for one worker from several RabbitMQ queues, round-robin or by weight. It fetches only as many as
 // the worker has free slots, and uses consumers to wake the worker while it is idle.
-import { weightedShuffle } from '#core/traffic/weighted-order.ts';
+import { weightedShuffle } from '#core/queues/traffic/weighted-order.ts';
 import { processTimers } from '../../process-timers.ts';
 import { watchSilence } from '../../silence-watch.ts';
 import { unavailable } from './amqp/amqp-failure.ts';

@@ -2,7 +2,7 @@
 // due yet. RabbitMQ has no way to peek, so the messages are fetched and then requeued. A message is early if its eta is
 // in the future.
 import type { Redis } from 'ioredis';
-import { isEarly } from '#core/scaling/early-messages.ts';
+import { isEarly } from '#core/pools/scaling/early-messages.ts';
 import { BrokerUnavailable } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { messageEta } from '../message-text.ts';

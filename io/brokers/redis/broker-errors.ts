@@ -1,5 +1,5 @@
 import { withoutCredentials } from '#core/connection/credentials.ts';
-import { refusalIn } from '#core/execution/refused-write.ts';
+import { refusalIn } from '#core/tasks/execution/refused-write.ts';
 import { isRedisFull } from '../../redis/full-redis.ts';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
 import { isWrongType } from '../../redis/wrong-type.ts';

@@ -1,7 +1,7 @@
 // Maps a message's destination (queue and priority) to Redis keys: the list that gets the message, and the wake-up list
 // of its queue, on which idle workers block.
 import { celeryPriority } from '#core/celery/celery-priority.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import type { QueueAddress } from '../operator-broker.ts';
 import type { OutboxEntry } from '../outbox-entry.ts';

@@ -11,7 +11,7 @@ import {
   type ControlRequest,
 } from '#core/celery/control/control-message.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
-import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { withBoundedWrites, writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { countWaitingLua, markWithdrawnLua, publishLua, readNewestLua } from '../lua-scripts.ts';

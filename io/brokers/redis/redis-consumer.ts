@@ -7,7 +7,7 @@ import type { Redis } from 'ioredis';
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import { isSuspicionCleared } from '#core/celery/headers/suspicion.ts';
-import { EMPTY_KEYED_POLL_MS } from '#core/traffic/key-rules.ts';
+import { EMPTY_KEYED_POLL_MS } from '#core/queues/traffic/key-rules.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';

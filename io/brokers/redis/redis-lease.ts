@@ -1,8 +1,8 @@
 // The heartbeat of a TypeScript worker in Redis. Its lease proves that it is alive and reports its slots to the
 // operator. Each renewal also refreshes its in-flight messages, and finds those that it has lost.
 import type { Redis } from 'ioredis';
-import type { StartupReport } from '#core/execution/startup-report.ts';
-import type { GpuReport } from '#core/gpus/gpu-report.ts';
+import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
+import type { GpuReport } from '#core/pools/gpu-report.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { renewLeaseLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';

@@ -3,7 +3,7 @@
 import type { Redis } from 'ioredis';
 import type { PriorityLists } from '#core/celery/queue-key.ts';
 import type { StoredBeatState } from '#core/resources/worker-pool/beat-status.ts';
-import { SOON_MS } from '#core/scaling/starting-soon.ts';
+import { SOON_MS } from '#core/pools/scaling/starting-soon.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerDepths } from '../broker-depths.ts';
 import { BrokerKeys } from '../broker-keys.ts';

@@ -1,5 +1,6 @@
 -- Publishes a client's messages to one Redis list, in order, and wakes a worker. Returns 0, and publishes nothing, if
--- they are canvases and the operator accepts none on this queue (`takesCanvases` in `core/traffic/traffic-rules.ts`).
+-- they are canvases and the operator accepts none on this queue (`takesCanvases` in
+-- `core/queues/traffic/traffic-rules.ts`).
 --
 -- ARGV: the queue, the list, the queue's wake-up list, the key of all rules (empty unless the messages are
 -- canvases), then the messages. None of these is in KEYS, because Redis would then require the permission to write the

@@ -1,7 +1,7 @@
 // Lets a worker report in Redis a task that it received but has not registered. The operator, which knows all workers
 // of the queue, replies whether the task is registered elsewhere or nowhere.
 import type { Redis } from 'ioredis';
-import type { TaskAvailability } from '#core/routing/task-availability.ts';
+import type { TaskAvailability } from '#core/queues/routing/task-availability.ts';
 import { claimKey } from '../../redis/database-claim.ts';
 import { writeBounded } from '../../redis/full-redis.ts';
 import { redisScript } from '../../redis/redis-script.ts';

@@ -6,7 +6,7 @@ import {
   type CacheEntry,
   type CacheEntryMetadata,
   type NewEntry,
-} from '#core/cache/cache-entry.ts';
+} from '#core/tasks/cache/cache-entry.ts';
 import {
   maxCacheReplyBytes,
   type CacheQuery,

@@ -10,7 +10,7 @@ import {
   type CacheOrigin,
   type CacheEntryMetadata,
   type NewEntry,
-} from '#core/cache/cache-entry.ts';
+} from '#core/tasks/cache/cache-entry.ts';
 import type { RedisScript, ScriptArgument } from '#io/redis/redis-script.ts';
 import { RunStoreUnavailable } from '#io/runs/run-store.ts';
 import type { CacheQuery, CacheStore, CacheWriteResult, PeekQuery } from '../cache-store.ts';

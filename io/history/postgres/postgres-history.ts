@@ -2,8 +2,8 @@
 // API reads them. One table holds the runs of all namespaces.
 import type { Socket } from 'node:net';
 import { Pool, type PoolClient, type QueryResultRow } from 'pg';
-import { parseDetails, parseSummary } from '#core/history/past-run.ts';
-import { scheduleLabel } from '#core/schedules/scheduled-run.ts';
+import { parseDetails, parseSummary } from '#core/runs/history/past-run.ts';
+import { scheduleLabel } from '#core/runs/schedules/scheduled-run.ts';
 import { watchSilence } from '../../silence-watch.ts';
 import { summaryTextOf, type HistoryStore, type PastRunKey, type RunHint } from '../history-store.ts';
 import { connectionStringOf, readMountedUrl, type SecretFiles } from './mounted-secret.ts';

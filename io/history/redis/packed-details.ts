@@ -1,6 +1,6 @@
 // Compresses the details of an ended run for the history in Redis, and decompresses them with a size limit.
 import { inflateRawSync } from 'node:zlib';
-import { encodePastRunPart, parseDetails, type PastDetails } from '#core/history/past-run.ts';
+import { encodePastRunPart, parseDetails, type PastDetails } from '#core/runs/history/past-run.ts';
 import { deflate, storedBlock } from '../../compression/deflate.ts';
 
 /**

@@ -1,9 +1,9 @@
 // The history of ended runs in Redis, per namespace. The operator adds each run when it ends, and the data API pages
 // through them. Step times are also stored by shape (the structure of a run), to estimate when similar runs will end.
 import type { Redis } from 'ioredis';
-import { parsePastTimes, type PastTimes } from '#core/history/expected-end.ts';
-import { lostRunsKeptDays } from '#core/history/history-health.ts';
-import { encodePastRunPart, parseSummary, type PastDetails, type PastSummary } from '#core/history/past-run.ts';
+import { parsePastTimes, type PastTimes } from '#core/runs/history/expected-end.ts';
+import { lostRunsKeptDays } from '#core/runs/history/history-health.ts';
+import { encodePastRunPart, parseSummary, type PastDetails, type PastSummary } from '#core/runs/history/past-run.ts';
 import { addPastRunsLua } from '../../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { CostStore } from '../../cost/cost-store.ts';

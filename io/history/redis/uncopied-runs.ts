@@ -1,7 +1,7 @@
 // The backlog of ended runs that the operator still has to copy from the history in Redis to PostgreSQL. The owner of
 // the Redis can write anything here, while PostgreSQL holds the runs of all namespaces. So the namespace is never taken
 // from Redis, and all text is validated. All functions throw `BrokerUnavailable`.
-import { encodePastRunPart, parseSummary } from '#core/history/past-run.ts';
+import { encodePastRunPart, parseSummary } from '#core/runs/history/past-run.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { CostStore } from '../../cost/cost-store.ts';
 import { pastRunsWithCosts } from '../../cost/with-costs.ts';

@@ -1,7 +1,7 @@
 // Lists and reads the task results that are stored in Redis under Celery's keys, so that the data API can show them to
 // users.
 import type { Redis } from 'ioredis';
-import type { RawResult } from '#core/queue-contents/show-task-result.ts';
+import type { RawResult } from '#core/queues/contents/show-task-result.ts';
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';

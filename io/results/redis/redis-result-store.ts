@@ -2,13 +2,13 @@
 // keys, channels and rules as Celery. It also reads the key prefixes that older Celery releases use.
 import { createHash } from 'node:crypto';
 import type { Redis } from 'ioredis';
-import { openPartsKey } from '#core/attempts/open-parts.ts';
+import { openPartsKey } from '#core/tasks/attempts/open-parts.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { limits } from '#core/base/limits.ts';
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { mayHaveEnded, resultKeyPrefix, statusOf } from '#core/celery/results/result-meta.ts';
 import { withoutCredentials } from '#core/connection/credentials.ts';
-import { refusalIn } from '#core/execution/refused-write.ts';
+import { refusalIn } from '#core/tasks/execution/refused-write.ts';
 import { isNotPermitted } from '../../redis/not-permitted.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { previewResultsLua, storeResultsLua } from '../../brokers/lua-scripts.ts';

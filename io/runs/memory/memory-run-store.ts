@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
-import { storeSignal, type SignalWrite } from '#core/workflow/signals/store-signal.ts';
+import { storeSignal, type SignalWrite } from '#core/runs/workflow/signals/store-signal.ts';
 import {
   advance,
   type AdvanceResponse,
@@ -11,12 +11,12 @@ import {
   type RunHead,
   type StoredRun,
   type WriteStrategy,
-} from '#core/workflow/state/advance.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
-import { restore, type RestoreResponse, type RestoreRequest } from '#core/workflow/recovery/restore.ts';
-import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
-import { encodeSlot, slotBytes, withSlots, type Slot, type Slots } from '#core/workflow/state/slots.ts';
-import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
+} from '#core/runs/workflow/state/advance.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
+import { restore, type RestoreResponse, type RestoreRequest } from '#core/runs/workflow/recovery/restore.ts';
+import type { ExpandedMaps } from '#core/runs/workflow/state/expanded-map.ts';
+import { encodeSlot, slotBytes, withSlots, type Slot, type Slots } from '#core/runs/workflow/state/slots.ts';
+import type { RetainedText } from '#core/runs/workflow/state/unfetched-texts.ts';
 import { run48Candidates } from '../run-keys.ts';
 import {
   RunStoreUnavailable,

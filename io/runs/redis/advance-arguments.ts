@@ -8,9 +8,9 @@ import {
   type SlotRecord,
   discardsOf,
   type Discards,
-} from '#core/workflow/state/advance.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
-import { slotWords, type Slot, type SlotWords } from '#core/workflow/state/slots.ts';
+} from '#core/runs/workflow/state/advance.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
+import { slotWords, type Slot, type SlotWords } from '#core/runs/workflow/state/slots.ts';
 import type { QueueAddress } from '../../brokers/operator-broker.ts';
 import type { ScriptArgument } from '../../redis/redis-script.ts';
 import { signalField, mapField } from './decode-run.ts';

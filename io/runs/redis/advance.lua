@@ -1,7 +1,7 @@
 -- Applies one state change of a run atomically: records the outcomes of tasks, and pushes the messages that follow.
--- Every change of a run goes through this script, which implements the rules of `core/workflow/state/advance.ts`. It
--- refuses a caller whose fencing token (fence) or revision of the run is stale. Redis does not roll back a script that
--- fails midway, so all refusals and the type check of each list come before the first write.
+-- Every change of a run goes through this script, which implements the rules of `core/runs/workflow/state/advance.ts`.
+-- It refuses a caller whose fencing token (fence) or revision of the run is stale. Redis does not roll back a script
+-- that fails midway, so all refusals and the type check of each list come before the first write.
 --
 -- KEYS: the run's head (metadata), state slots (8 bytes per task), retained results and outbox; and the fence.
 -- ARGV, as `advance-arguments.ts` writes it:

@@ -2,17 +2,17 @@
 // expanded maps in the run's head (a Redis hash).
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { Signal } from '#core/workflow/signals/signal.ts';
-import type { Cancelled, StoredRun } from '#core/workflow/state/advance.ts';
-import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import type { Signal } from '#core/runs/workflow/signals/signal.ts';
+import type { Cancelled, StoredRun } from '#core/runs/workflow/state/advance.ts';
+import type { RetainedText } from '#core/runs/workflow/state/unfetched-texts.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import {
   owningMap,
   slotIndexWithin,
   type OwningMap,
   type ExpandedMap,
   type ExpandedMaps,
-} from '#core/workflow/state/expanded-map.ts';
+} from '#core/runs/workflow/state/expanded-map.ts';
 
 /** Decodes head, state slots, kept and outbox from a script's reply. Undefined if the head or the slots are missing. */
 export function decodeStoredRun(reply: readonly unknown[]): StoredRun | undefined {

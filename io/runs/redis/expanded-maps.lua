@@ -1,5 +1,5 @@
 -- Part of `advance.lua`. A run stores the state of each task in a numbered slot, and its result in a hash field named
--- `step:member`. This file converts between the two, as `core/workflow/state/expanded-map.ts` does: `fieldOf(at)`
+-- `step:member`. This file converts between the two, as `core/runs/workflow/state/expanded-map.ts` does: `fieldOf(at)`
 -- returns the field of a slot, and `slotOf(step, member)` returns the slot.
 --
 -- The conversion needs the layout of the run's maps, which is in its head (its hash of metadata). The head is read only

@@ -3,9 +3,9 @@
 import type { Redis } from 'ioredis';
 import { chunksOf } from '#core/base/chunks.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import type { ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
-import { retainedField } from '#core/workflow/state/retained-field.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import type { ExpandedMaps } from '#core/runs/workflow/state/expanded-map.ts';
+import { retainedField } from '#core/runs/workflow/state/retained-field.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { RunKeys } from '../run-keys.ts';

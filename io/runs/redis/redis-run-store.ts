@@ -1,8 +1,8 @@
 // The `RunStore` in Redis, which holds the state of Workflow runs for the engine. It calls the Lua scripts of this
 // folder, so that each change is atomic, and decodes their replies. Every failure is thrown as `RunStoreUnavailable`.
 import type { ChainableCommander, Redis } from 'ioredis';
-import type { SignalWrite } from '#core/workflow/signals/store-signal.ts';
-import { slotStates } from '#core/workflow/state/slots.ts';
+import type { SignalWrite } from '#core/runs/workflow/signals/store-signal.ts';
+import { slotStates } from '#core/runs/workflow/state/slots.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { run48Of, shardOf } from '#core/base/task-id.ts';
@@ -12,10 +12,10 @@ import {
   type AdvanceResponse,
   type AdvanceRequest,
   type StoredRun,
-} from '#core/workflow/state/advance.ts';
-import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
-import { isInnerMap, type ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
-import { retainedField } from '#core/workflow/state/retained-field.ts';
+} from '#core/runs/workflow/state/advance.ts';
+import type { RestoreResponse, RestoreRequest } from '#core/runs/workflow/recovery/restore.ts';
+import { isInnerMap, type ExpandedMaps } from '#core/runs/workflow/state/expanded-map.ts';
+import { retainedField } from '#core/runs/workflow/state/retained-field.ts';
 import { addressesOf } from '../../brokers/redis/queue-address.ts';
 import { QueueLists } from '../../brokers/redis/queue-lists.ts';
 import { readRedisTime } from '../../redis/cluster-clock.ts';

@@ -1,5 +1,5 @@
 -- Writes a whole run back after Redis has lost data. It never overwrites the same or a newer revision, and implements
--- the rules of `core/workflow/recovery/restore.ts`.
+-- the rules of `core/runs/workflow/recovery/restore.ts`.
 --
 -- KEYS: the run's head (metadata), state slots (8 bytes per task), retained results and outbox; the fencing token
 -- (fence); the registry of live runs; the index of the namespace's runs.

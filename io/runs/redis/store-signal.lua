@@ -1,5 +1,5 @@
 -- Stores a signal for a `wait` step in the head (metadata) of its run, and notes that the operator has to reload the run.
--- It implements the rules of `core/workflow/signals/store-signal.ts`.
+-- It implements the rules of `core/runs/workflow/signals/store-signal.ts`.
 --
 -- KEYS: the run's head and state slots (8 bytes per task); the set of runs with new signals.
 -- ARGV: the signal's field in the head, the signal, its round, and the run's UID. Then what the sender relied on: the

@@ -1,7 +1,7 @@
 // An in-memory `JoinCounter` for local runs and tests: adds up the result sizes of the members of a join (such as a
 // chord's header), and reads retained results from the in-memory run store.
 import type { JsonText } from '#core/base/json-text.ts';
-import { slotOfField } from '#core/workflow/state/retained-field.ts';
+import { slotOfField } from '#core/runs/workflow/state/retained-field.ts';
 import type { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import type { JoinCounter } from '../join-counter.ts';
 

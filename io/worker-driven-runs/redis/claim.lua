@@ -1,5 +1,5 @@
 -- In a worker-driven run (a small canvas whose workers send each next step), two senders must never send the same step.
--- So a worker that has finished a step first claims the right to continue (`core/worker-driven-runs/step-claim.ts`).
+-- So a worker that has finished a step first claims the right to continue (`core/runs/worker-driven/step-claim.ts`).
 -- This script records the step's outcome and decides the claim. It refuses a claim for a step that another delivery has
 -- completed, or for a run that the operator has taken over. Python and TypeScript workers call it before they send
 -- anything and before they store the result. It is idempotent.

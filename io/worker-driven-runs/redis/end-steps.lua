@@ -1,7 +1,7 @@
 -- Ends succeeded steps of worker-driven runs (small canvases whose workers send each next step) in one round trip. For
 -- each step it records the claim, sends the next messages and stores the results. If it declines a step, no message is
 -- sent and no result is stored. Python and TypeScript workers call it on the broker's database, for the steps that
--- `core/worker-driven-runs/one-trip-step.ts` allows.
+-- `core/runs/worker-driven/one-trip-step.ts` allows.
 --
 -- It handles only the first claim of a step in a run that the workers still drive, and declines any other. After
 -- `Declined`, an error or a lost reply, the caller claims with `claim.lua` and continues as for any other step. If this

@@ -1,7 +1,7 @@
 // Parses the records of worker-driven runs (small canvases whose workers send each next step) as the Lua scripts return
 // them, and encodes and parses the members of the backlog, a Redis sorted set of the runs that wait for the engine.
-import type { RecordedClaim, RecordMeta, RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import type { StepOutcome } from '#core/worker-driven-runs/step-claim.ts';
+import type { RecordedClaim, RecordMeta, RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import type { StepOutcome } from '#core/runs/worker-driven/step-claim.ts';
 import type { BacklogEntry } from '../record-store.ts';
 
 const LINES_BEFORE_MESSAGE = 6;

@@ -1,8 +1,8 @@
 // The Redis implementation of `RecordStore`: the records of one connection's worker-driven runs (small canvases whose
 // workers send each next step), which the operator polls, finishes or takes over. `records.lua` describes the keys.
 import type { Redis } from 'ioredis';
-import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
-import type { RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import type { DirectRule } from '#core/runs/worker-driven/direct-rule.ts';
+import type { RunRecord } from '#core/runs/worker-driven/run-record.ts';
 import { BrokerKeys } from '../../brokers/broker-keys.ts';
 import * as lua from '../../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';

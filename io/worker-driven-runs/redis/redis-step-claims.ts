@@ -3,8 +3,8 @@
 // also tells the worker whether a redelivered step has ended.
 import type { Redis } from 'ioredis';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { RedeliveredStep } from '#core/execution/redelivered-step.ts';
-import type { ClaimVerdict, StepClaim } from '#core/worker-driven-runs/step-claim.ts';
+import type { RedeliveredStep } from '#core/tasks/execution/redelivered-step.ts';
+import type { ClaimVerdict, StepClaim } from '#core/runs/worker-driven/step-claim.ts';
 import { claimStepsLua, hasStepEndedLua } from '../../brokers/lua-scripts.ts';
 import { withBrokerErrors } from '../../brokers/redis/broker-errors.ts';
 import { CallBatcher } from '../../redis/call-batcher.ts';

@@ -8,9 +8,9 @@ import {
   withLatestRun,
   type BeatEntryRuns,
   type PendingBeatRun,
-} from '#core/attempts/beat-entry-runs.ts';
-import { otherTasks } from '#core/attempts/aggregate/retention-limits.ts';
-import { unpackAttempts, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+} from '#core/tasks/attempts/beat-entry-runs.ts';
+import { otherTasks } from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import { unpackAttempts, type EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
 import { defined } from '#core/base/defined.ts';
 import type { BeatEntry, BeatStatus } from '#core/resources/worker-pool/beat-status.ts';
 import { searchRing } from '#io/attempts/find-attempts.ts';

@@ -10,7 +10,7 @@ import {
 } from '#core/resources/worker-pool/beat-status.ts';
 import { beatNameOf } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { keyOf } from '#io/kube/object.ts';

@@ -2,8 +2,8 @@
 // reads it.
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import type { OwnedRuns } from '#core/schedules/ended-runs.ts';
-import { scheduledRunOf } from '#core/schedules/scheduled-run.ts';
+import type { OwnedRuns } from '#core/runs/schedules/ended-runs.ts';
+import { scheduledRunOf } from '#core/runs/schedules/scheduled-run.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Change } from '#io/kube/object-store.ts';

@@ -2,7 +2,7 @@
 // the old broker queue moved, unless others still use that queue, and counts those that remain for `status.movedFrom`.
 import { defined } from '#core/base/defined.ts';
 import { maxFormerLocations, type TaskQueue, type TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
-import { conditionOf } from '#core/why/why.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { failureOf, stateForQueues, type OpenConnection } from '../../connections/connection-state.ts';

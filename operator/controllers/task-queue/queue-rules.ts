@@ -3,7 +3,7 @@
 import { errorText } from '#core/base/error-text.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { storedRulesText, type TrafficRules } from '#core/traffic/traffic-rules.ts';
+import { storedRulesText, type TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import { stateForQueues, type ConnectionFailure, type ConnectionRef } from '../../connections/connection-state.ts';

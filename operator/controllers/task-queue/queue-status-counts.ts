@@ -2,7 +2,7 @@
 // from the latest depth reading.
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
-import { formatRate } from '#core/traffic/queue-flow.ts';
+import { formatRate } from '#core/queues/traffic/queue-flow.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { separatedTasks } from '../../conditions/keyed-queue-problems.ts';
 import { type DepthReading, heldEtasIn, inFlightOf } from '../../maintenance/depths/depth-reading.ts';

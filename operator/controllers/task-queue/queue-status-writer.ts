@@ -3,7 +3,7 @@
 import { isSameJson } from '#core/base/same-json.ts';
 import { defined } from '#core/base/defined.ts';
 import type { TaskQueue, TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
-import { formatRate } from '#core/traffic/queue-flow.ts';
+import { formatRate } from '#core/queues/traffic/queue-flow.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { Requeue } from '../../control/controller.ts';

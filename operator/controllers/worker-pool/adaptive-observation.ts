@@ -1,8 +1,8 @@
 // Derives from the observation of a WorkerPool what the adaptive policy needs beyond the demand: which pods can work,
 // which are starting, and how long a start takes.
 import type { PodStart } from '#core/resources/worker-pool/start-ahead.ts';
-import type { AdaptiveFacts, PodBlocker } from '#core/scaling/adaptive/measurements.ts';
-import { typicalStartMs } from '#core/scaling/pod-start-time.ts';
+import type { AdaptiveFacts, PodBlocker } from '#core/pools/scaling/adaptive/measurements.ts';
+import { typicalStartMs } from '#core/pools/scaling/pod-start-time.ts';
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 import { isQuotaFull } from '../../observed/diagnoses/quota-refusal.ts';
 import { refusalOf } from '../../observed/diagnoses/replica-sets.ts';

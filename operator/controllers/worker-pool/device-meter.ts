@@ -11,7 +11,7 @@ import {
   type DeviceAccount,
   type DeviceReport,
   type DeviceSeconds,
-} from '#core/scaling/device-time.ts';
+} from '#core/pools/scaling/device-time.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { Pod } from '../../observed/observed-objects.ts';

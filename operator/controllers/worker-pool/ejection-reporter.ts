@@ -1,11 +1,11 @@
 // Turns the ejections that a pool's workers have recorded in Redis into `status.ejections` and Events. The operator
 // only reports them: the workers decide (`io/brokers/ejection/report-health.lua`).
-import { isEjected, type StoredEjection } from '#core/attempts/ejection.ts';
+import { isEjected, type StoredEjection } from '#core/tasks/attempts/ejection.ts';
 import { msOf, secondsTimeOf } from '#core/base/iso-date.ts';
 import type { WorkerPoolEventReason } from '#core/resources/reasons.ts';
 import { maxEjectionsInStatus, maxEjectionTextLength, type PodEjection } from '#core/resources/worker-pool/ejection.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { describeEjection, failingNodesOf } from '#core/why/pools/ejected-pods.ts';
+import { describeEjection, failingNodesOf } from '#core/reports/why/pools/ejected-pods.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import type { ControllerDeps } from '../controller-deps.ts';

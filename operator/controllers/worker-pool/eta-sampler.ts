@@ -2,7 +2,7 @@
 // messages no worker has moved to the schedule in Redis (where they wait without a worker) yet, and estimates the
 // fraction that is due.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { dueFractionOf } from '#core/scaling/early-messages.ts';
+import { dueFractionOf } from '#core/pools/scaling/early-messages.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { inFlightOf, type DepthReading } from '../../maintenance/depths/depth-reading.ts';

@@ -6,7 +6,7 @@ import {
   decideEvictionState,
   type EvictionState,
   type ActivityPeriod,
-} from '#core/scaling/eviction-annotation.ts';
+} from '#core/pools/scaling/eviction-annotation.ts';
 import type { AnnotationPatch } from '#io/kube/annotate.ts';
 import { safeToEvictAnnotation } from '../../desired/pod-annotations.ts';
 import { deletionCostAnnotation, type WorkerPod } from '../../observed/workers/worker-pods.ts';

@@ -1,9 +1,9 @@
 // Maintains `status.gpuUse` of one WorkerPool, from the samples that cost accounting has read from its workers.
 import { defined } from '#core/base/defined.ts';
-import { addGpuUse, gpuUseOf, showGpuUse, type GpuUse } from '#core/gpus/gpu-use.ts';
+import { addGpuUse, gpuUseOf, showGpuUse, type GpuUse } from '#core/pools/gpu-use.ts';
 import type { GpuUseStatus } from '#core/resources/worker-pool/gpus.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { isGpuUntouched } from '#core/why/pools/pool-gpus.ts';
+import { isGpuUntouched } from '#core/reports/why/pools/pool-gpus.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { GpuFacts } from '../../conditions/gpus-usable.ts';

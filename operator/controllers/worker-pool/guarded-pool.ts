@@ -1,5 +1,5 @@
 // Gathers what `ReleaseGuard` needs to know about a WorkerPool's Deployment, its pods and the other pools on its queues.
-import { isMemoryDeath } from '#core/deaths/death-cause.ts';
+import { isMemoryDeath } from '#core/pools/death-cause.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { lastRestartOf } from '../../desired/quota-rollout.ts';

@@ -1,6 +1,6 @@
 // Decides whether a WorkerPool is really idle or only between two tasks. It counts as idle after ten seconds without
 // work.
-import { sumDemand } from '#core/scaling/demand.ts';
+import { sumDemand } from '#core/pools/scaling/demand.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
 const idleAfterMs = 10_000;

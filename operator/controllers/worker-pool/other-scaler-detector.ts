@@ -1,6 +1,6 @@
-// Finds out who else has resized the Deployment of one WorkerPool. `core/scaling/other-scaler.ts` decides what follows.
-// It makes no request while the replica count is the one that the operator set.
-import { isYieldingTo, recordResize, type OtherScaler, type ScalerIdentity } from '#core/scaling/other-scaler.ts';
+// Finds out who else has resized the Deployment of one WorkerPool. `core/pools/scaling/other-scaler.ts` decides what
+// follows. It makes no request while the replica count is the one that the operator set.
+import { isYieldingTo, recordResize, type OtherScaler, type ScalerIdentity } from '#core/pools/scaling/other-scaler.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';

@@ -1,7 +1,7 @@
 // Measures how long the pods of a WorkerPool take from creation until their worker can run tasks. The result is
 // `status.podStart`, which `startAhead` and the adaptive policy use.
 import type { PodStart } from '#core/resources/worker-pool/start-ahead.ts';
-import { withPodStart } from '#core/scaling/pod-start-time.ts';
+import { withPodStart } from '#core/pools/scaling/pod-start-time.ts';
 import type { PoolObservation } from './pool-observation.ts';
 
 type ObservedPods = Pick<PoolObservation, 'pods' | 'reporting' | 'loading'>;

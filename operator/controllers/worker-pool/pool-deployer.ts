@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { isTemplateRefusal, type PoolProblem } from '../../conditions/pool-ready-facts.ts';

@@ -1,10 +1,10 @@
 // Adds the state of a WorkerPool's GPUs to its observation. Where the check is required, a pod whose GPUs do not work
 // counts as no capacity, so that the pool adds a pod for the tasks that it cannot take.
 import { defined } from '#core/base/defined.ts';
-import { isGpuFault, type GpuReport } from '#core/gpus/gpu-report.ts';
+import { isGpuFault, type GpuReport } from '#core/pools/gpu-report.ts';
 import { maxGpuFaults, type GpuFault, type GpuUseStatus } from '#core/resources/worker-pool/gpus.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { reportGpuFaults } from '#core/why/pools/pool-gpus.ts';
+import { reportGpuFaults } from '#core/reports/why/pools/pool-gpus.ts';
 import type { GpuFacts } from '../../conditions/gpus-usable.ts';
 import { isNvidia } from '../../desired/devices.ts';
 import type { Pod } from '../../observed/observed-objects.ts';

@@ -1,21 +1,21 @@
 // The first step of reconciling a WorkerPool: collects its queues, pods, demand and workers' reports from the
 // operator's in-memory caches into one snapshot. It makes no requests.
-import { isEjected, type StoredEjection } from '#core/attempts/ejection.ts';
+import { isEjected, type StoredEjection } from '#core/tasks/attempts/ejection.ts';
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
 import type { RemoteControlStatus } from '#core/resources/worker-pool/remote-control.ts';
 import type { StartupStatus } from '#core/resources/worker-pool/startup-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { startsForExpiring } from '#core/scaling/ahead/expiring-work.ts';
-import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
-import { type Demand, sumDemand } from '#core/scaling/demand.ts';
-import { queueOutageText } from '#core/why/queues/unavailable-queue.ts';
+import { startsForExpiring } from '#core/pools/scaling/ahead/expiring-work.ts';
+import type { QueueCapacity } from '#core/pools/scaling/ahead/expected-load.ts';
+import { type Demand, sumDemand } from '#core/pools/scaling/demand.ts';
+import { queueOutageText } from '#core/reports/why/queues/unavailable-queue.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import type { WrongClocks } from '#core/resources/worker-pool/wrong-clocks.ts';
-import { reportCause } from '#core/why/status-causes.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 import { wrongClocksOf } from '../../observed/workers/wrong-clocks.ts';
 import { withoutMatchingRoutes, withoutServedQueues, type Concerns } from '../../conditions/settings-safe.ts';
 import type { GpuFacts } from '../../conditions/gpus-usable.ts';

@@ -2,7 +2,7 @@
 // errors of earlier pod templates out of the pool's status.
 import { defined } from '#core/base/defined.ts';
 import { canonicalJson } from '#core/base/json-text.ts';
-import type { ReleaseFacts } from '#core/release-health/judge-release.ts';
+import type { ReleaseFacts } from '#core/pools/releases/judge-release.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { keyOf } from '#io/kube/object.ts';

@@ -1,6 +1,6 @@
 // Scales a WorkerPool in without interrupting tasks. It first cordons the surplus workers, so that they take no more
 // tasks, and lets Kubernetes remove a pod only once it is idle.
-import { cordonTtlMs, type Removal } from '#core/scaling/plan-removal.ts';
+import { cordonTtlMs, type Removal } from '#core/pools/scaling/plan-removal.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';
 import { deletionCostAnnotation, type WorkerPod } from '../../observed/workers/worker-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';

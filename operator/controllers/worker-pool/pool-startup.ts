@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { plainText } from '#core/base/plain-text.ts';
 import { truncateText } from '#core/base/truncate.ts';
-import { startupFailedPrefix, withoutUserText } from '#core/execution/startup-report.ts';
+import { startupFailedPrefix, withoutUserText } from '#core/tasks/execution/startup-report.ts';
 import { maxStartupErrorLength, type StartupStatus } from '#core/resources/worker-pool/startup-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';

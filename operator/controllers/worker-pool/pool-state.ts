@@ -1,7 +1,7 @@
 // The in-memory state that the WorkerPool controller keeps for each pool between reconciles.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkloadStatus } from '#core/resources/worker-pool/workload-ref.ts';
-import type { SizeMemory } from '#core/scaling/decide-pool-size.ts';
+import type { SizeMemory } from '#core/pools/scaling/decide-pool-size.ts';
 import { resources } from '#io/kube/resource.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
 import { ClockSkewCorrector } from '../../observed/workers/clock-skew-corrector.ts';

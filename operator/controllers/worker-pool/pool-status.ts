@@ -1,14 +1,14 @@
 // Builds the status of a WorkerPool, including its conditions, from the result of a reconcile. It is pure.
-import { isEjected } from '#core/attempts/ejection.ts';
+import { isEjected } from '#core/tasks/attempts/ejection.ts';
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { DeviceTime } from '#core/resources/worker-pool/device-time.ts';
 import { selectorTextOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkloadStatus } from '#core/resources/worker-pool/workload-ref.ts';
-import { beatTroubles } from '#core/why/pools/beat-trouble.ts';
-import { failingNodesOf } from '#core/why/pools/ejected-pods.ts';
-import { faultInConditions } from '#core/why/pools/pool-blockers.ts';
+import { beatTroubles } from '#core/reports/why/pools/beat-trouble.ts';
+import { failingNodesOf } from '#core/reports/why/pools/ejected-pods.ts';
+import { faultInConditions } from '#core/reports/why/pools/pool-blockers.ts';
 import { buildConditions, formatConditionTime, type Verdict } from '../../conditions/condition-list.ts';
 import { judgeGpusUsable, withoutGpusUsable } from '../../conditions/gpus-usable.ts';
 import { judgePodsSchedulable } from '../../conditions/pods-schedulable.ts';

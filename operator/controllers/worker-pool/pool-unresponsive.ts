@@ -1,7 +1,7 @@
 // Corrects the observation of a WorkerPool for its unresponsive pods, so that the pool adds pods for the tasks that
 // those cannot take.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { sumDemand } from '#core/scaling/demand.ts';
+import { sumDemand } from '#core/pools/scaling/demand.ts';
 import { describeUnresponsivePods, type UnresponsivePod } from '../../conditions/unresponsive-pods.ts';
 import type { UnresponsivePods } from '../../observed/workers/unresponsive-pods.ts';
 import type { ControllerDeps } from '../controller-deps.ts';

@@ -1,10 +1,10 @@
 // Computes the load of each queue for autoscaling: its waiting tasks, those that the operator holds back for
 // backpressure, and those in flight, reduced to what the queue's rate and concurrency limits would let start soon.
 import { defined } from '#core/base/defined.ts';
-import { startableKeyedLoad } from '#core/scaling/keyed-demand.ts';
-import type { QueueLoad } from '#core/scaling/divide-demand.ts';
-import { startingSoon } from '#core/scaling/starting-soon.ts';
-import { parseTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { startableKeyedLoad } from '#core/pools/scaling/keyed-demand.ts';
+import type { QueueLoad } from '#core/pools/scaling/divide-demand.ts';
+import { startingSoon } from '#core/pools/scaling/starting-soon.ts';
+import { parseTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { type DepthReading, hasUnseenTask, takenFromQueues } from '../../maintenance/depths/depth-reading.ts';
 
 interface LoadSources {

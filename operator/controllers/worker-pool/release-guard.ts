@@ -1,19 +1,19 @@
 // Maintains `status.releaseHealth` and `status.recentFailures` of one WorkerPool, and tells its rollout which release to
-// restore. `core/release-health/` makes the decisions.
+// restore. `core/pools/releases/` makes the decisions.
 import { defined } from '#core/base/defined.ts';
 import { isSameJson } from '#core/base/same-json.ts';
-import { healthOfRelease, judgeRelease, type ReleaseFacts } from '#core/release-health/judge-release.ts';
-import { RecentOutcomes } from '#core/release-health/recent-outcomes.ts';
-import { ReleaseEvidence } from '#core/release-health/release-evidence.ts';
-import type { NamedHealth } from '#core/release-health/shared-evidence.ts';
-import { statusTextOf } from '#core/release-health/task-outcome.ts';
+import { healthOfRelease, judgeRelease, type ReleaseFacts } from '#core/pools/releases/judge-release.ts';
+import { RecentOutcomes } from '#core/pools/releases/recent-outcomes.ts';
+import { ReleaseEvidence } from '#core/pools/releases/release-evidence.ts';
+import type { NamedHealth } from '#core/pools/releases/shared-evidence.ts';
+import { statusTextOf } from '#core/pools/releases/task-outcome.ts';
 import type { WorkerPoolEventReason } from '#core/resources/reasons.ts';
 import { failureLimits } from '#core/resources/worker-pool/release-health.ts';
 import type { FailedTask, RecentFailures, ReleaseHealth } from '#core/resources/worker-pool/release-health.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { describeFailingRelease, describeResumedRelease } from '#core/why/pools/failing-tasks.ts';
-import { describeUndoneRelease } from '#core/why/pools/failing-tasks.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { describeFailingRelease, describeResumedRelease } from '#core/reports/why/pools/failing-tasks.ts';
+import { describeUndoneRelease } from '#core/reports/why/pools/failing-tasks.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';

@@ -1,7 +1,7 @@
 // Keeps a WorkerPool from starting pods of an older release until the runs that need the newer one have withdrawn their
 // tasks. Workers do not know their release, so only this order keeps those tasks from the restored pods.
 import { limits } from '#core/base/limits.ts';
-import { mustWithdrawBefore } from '#core/releases/release-failure.ts';
+import { mustWithdrawBefore } from '#core/pools/releases/release-failure.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import { releaseOfTemplate, templateHashOf } from '../../observed/releases/release.ts';

@@ -3,7 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { findPoolProblem } from '../../conditions/pool-ready.ts';

@@ -3,10 +3,10 @@
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { EarlierDecision, ScalingDecision } from '#core/resources/worker-pool/scaling-decision.ts';
-import { explainSize } from '#core/scaling/adaptive/explain-adaptive.ts';
-import { describePredictions } from '#core/scaling/ahead/prediction-text.ts';
-import { reportedBatchSizeOf } from '#core/scaling/batch-size.ts';
-import type { ScalingSpec, WaitTarget } from '#core/scaling/decide-replicas.ts';
+import { explainSize } from '#core/pools/scaling/adaptive/explain-adaptive.ts';
+import { describePredictions } from '#core/pools/scaling/ahead/prediction-text.ts';
+import { reportedBatchSizeOf } from '#core/pools/scaling/batch-size.ts';
+import type { ScalingSpec, WaitTarget } from '#core/pools/scaling/decide-replicas.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { PoolReconcileResult } from './pool-reconcile-result.ts';
 

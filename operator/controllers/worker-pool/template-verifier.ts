@@ -1,5 +1,5 @@
 // Maintains `status.template` of one WorkerPool. It finds out what the pods show about the current pod template, and
-// `core/scaling/verify-template.ts` decides what follows.
+// `core/pools/scaling/verify-template.ts` decides what follows.
 import { defined } from '#core/base/defined.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
 import { plainText } from '#core/base/plain-text.ts';
@@ -17,9 +17,9 @@ import {
   verifyTimeoutMs,
   type TemplateEvidence,
   type TemplateRecord,
-} from '#core/scaling/verify-template.ts';
-import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+} from '#core/pools/scaling/verify-template.ts';
+import { usesPreviousTemplate } from '#core/reports/why/pools/previous-template.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import { resources } from '#io/kube/resource.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';

@@ -1,5 +1,5 @@
 // The Deployment of a WorkerPool may have an earlier pod template than its spec, which lacks the queues added since.
-import { findCause } from '#core/why/status-causes.ts';
+import { findCause } from '#core/reports/why/status-causes.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import type { PoolQueues } from '../../observed/pool-queues.ts';

@@ -3,11 +3,11 @@
 import { defined } from '#core/base/defined.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { isAttached } from '#core/resources/worker-pool/celery-worker.ts';
-import { aheadStatusOf } from '#core/scaling/ahead/predicted-pods.ts';
-import { decidePoolSize, memoryAfterApply, type SizeDecision } from '#core/scaling/decide-pool-size.ts';
-import type { Telemetry } from '#core/telemetry/telemetry.ts';
-import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { aheadStatusOf } from '#core/pools/scaling/ahead/predicted-pods.ts';
+import { decidePoolSize, memoryAfterApply, type SizeDecision } from '#core/pools/scaling/decide-pool-size.ts';
+import type { Telemetry } from '#core/reports/telemetry/telemetry.ts';
+import { usesPreviousTemplate } from '#core/reports/why/pools/previous-template.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { stallsAtMs, withGitOpsConditions } from '../../conditions/pool-gitops-conditions.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';

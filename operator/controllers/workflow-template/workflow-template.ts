@@ -2,9 +2,9 @@
 // to its status.
 import { truncateText } from '#core/base/truncate.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
-import { problemsOfSteps } from '#core/resources/templates/expand-steps.ts';
+import { problemsOfSteps } from '#core/runs/templates/expand-steps.ts';
 import { missingTemplate } from '#core/resources/templates/template-lookup.ts';
-import { parseTemplate } from '#core/resources/templates/parse-template.ts';
+import { parseTemplate } from '#core/runs/templates/parse-template.ts';
 import { awaitedTemplatesOf } from '#core/resources/trimmed.ts';
 import type { WorkflowTemplate } from '#core/resources/templates/workflow-template.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';

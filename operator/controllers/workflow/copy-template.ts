@@ -3,14 +3,14 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
-import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
+import { resolveSpec } from '#core/runs/templates/resolve-template.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import { templateNamesIn } from '#core/resources/templates/template-steps.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { ticketOf } from '#core/workflow/admission/limit-queue.ts';
-import { findCause } from '#core/why/status-causes.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import { ticketOf } from '#core/runs/workflow/admission/limit-queue.ts';
+import { findCause } from '#core/reports/why/status-causes.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { patchStatus } from '#io/kube/patch-status.ts';

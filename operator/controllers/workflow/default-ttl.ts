@@ -6,7 +6,7 @@ import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-r
 import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { limitOf } from '#core/workflow/admission/limit-queue.ts';
+import { limitOf } from '#core/runs/workflow/admission/limit-queue.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import { keyOf } from '#io/kube/object.ts';

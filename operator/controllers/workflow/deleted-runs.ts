@@ -2,7 +2,7 @@
 import { defined } from '#core/base/defined.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
-import { deletedState } from '#core/history/past-run.ts';
+import { deletedState } from '#core/runs/history/past-run.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import { knownStatusOf, type CachedWorkflow } from '#core/resources/trimmed.ts';

@@ -4,7 +4,7 @@ import { mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import type { ResultPreview } from '#io/results/result-store.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
-import { hasStarted, limitIdOf } from '#core/workflow/admission/limit-queue.ts';
+import { hasStarted, limitIdOf } from '#core/runs/workflow/admission/limit-queue.ts';
 import { outstandingOf } from '../../engine/run/outstanding.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
 

@@ -5,8 +5,8 @@
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { tickMs } from '#core/workflow/state/slots.ts';
-import { overdueAttempts } from '#core/workflow/status/overdue.ts';
+import { tickMs } from '#core/runs/workflow/state/slots.ts';
+import { overdueAttempts } from '#core/runs/workflow/status/overdue.ts';
 import type { Requeue } from '../../control/controller.ts';
 import type { RunDriver } from '../../engine/driver/run-driver.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';

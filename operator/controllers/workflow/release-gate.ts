@@ -1,9 +1,9 @@
 // Holds a new Workflow back until the rest of its apply has arrived, and until the releases of its pools have rolled
-// out. `core/releases/release-wait.ts` decides. A wait is recorded in the Workflow's status, so any operator can
+// out. `core/pools/releases/release-wait.ts` decides. A wait is recorded in the Workflow's status, so any operator can
 // continue it.
 import { secondsTimeOf } from '#core/base/iso-date.ts';
-import { judgeReleases, waitedMsOf, withEndOfWait, withNewReleases } from '#core/releases/release-wait.ts';
-import type { ReleaseVerdict, WaitContext } from '#core/releases/release-wait.ts';
+import { judgeReleases, waitedMsOf, withEndOfWait, withNewReleases } from '#core/pools/releases/release-wait.ts';
+import type { ReleaseVerdict, WaitContext } from '#core/pools/releases/release-wait.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { olderReleaseCondition, type AwaitedRelease, type WaitForRelease } from '#core/resources/workflow/releases.ts';

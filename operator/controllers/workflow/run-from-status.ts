@@ -2,7 +2,7 @@
 // compares them with Redis to detect a data loss and to recover from it.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
+import { decodeCheckpoint } from '#core/runs/workflow/recovery/checkpoint.ts';
 import type { RunInStatus } from '../../engine/recovery/recovery.ts';
 
 /** Returns undefined if the run has not started. */

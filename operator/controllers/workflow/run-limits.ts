@@ -3,7 +3,7 @@
 // for the permits of runs whose status does not show their start yet.
 import { isSameJson } from '#core/base/same-json.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { restoredState } from '#core/resources/workflow/restored-workflow.ts';
 import {
   contenderOf,
@@ -15,7 +15,7 @@ import {
   ticketOf,
   type Contender,
   type LimitVerdict,
-} from '#core/workflow/admission/limit-queue.ts';
+} from '#core/runs/workflow/admission/limit-queue.ts';
 import { awaitedTemplatesOf, isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';

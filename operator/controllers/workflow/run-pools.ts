@@ -1,6 +1,6 @@
 // Observes the releases of the WorkerPools whose pods may take the tasks of a Workflow.
-import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import type { PoolReleases } from '#core/releases/older-pods.ts';
+import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
+import type { PoolReleases } from '#core/pools/releases/older-pods.ts';
 import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { nameOf } from '#io/kube/object.ts';

@@ -1,7 +1,7 @@
 // A Workflow that a CronWorkflow has created may start only once the CronWorkflow's status lists it as active. These
 // helpers let the Workflow controller check for that and wait for it.
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
-import { awaitsItsSchedule } from '#core/schedules/scheduled-run.ts';
+import { awaitsItsSchedule } from '#core/runs/schedules/scheduled-run.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 
 type Schedules = Pick<Reflectors, 'cronWorkflows'>;

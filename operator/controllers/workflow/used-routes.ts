@@ -2,8 +2,8 @@
 // unrelated TaskQueue or WorkerPool then wakes no Workflow and does not rebuild the table.
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { isGlob, matchesGlob } from '#core/routing/glob.ts';
-import { fallbackQueueName } from '#core/routing/route-table.ts';
+import { isGlob, matchesGlob } from '#core/queues/routing/glob.ts';
+import { fallbackQueueName } from '#core/queues/routing/route-table.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
 import { wireNameOf } from '../../observed/task-queues.ts';
 import { NamespaceRoutes, type Routes } from './workflow-router.ts';

@@ -3,9 +3,9 @@
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { RunAdmission, runMemoryBudgetOf, type AdmissionRequest } from '#core/workflow/admission/run-admission.ts';
-import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/workflow/admission/memory-estimate.ts';
+import { RunAdmission, runMemoryBudgetOf, type AdmissionRequest } from '#core/runs/workflow/admission/run-admission.ts';
+import type { RunOutline } from '#core/runs/workflow/admission/run-outline.ts';
+import { typicalCachedWorkflowBytes, estimateWorkflowMemory } from '#core/runs/workflow/admission/memory-estimate.ts';
 import { hasDueWaits, isTrimmed, keptSpecOf, trimmedFactsOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { RunEngine } from '../../engine/run-engine.ts';

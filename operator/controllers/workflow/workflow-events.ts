@@ -1,6 +1,6 @@
 // Records Kubernetes Events for Workflows by comparing the old status with the new one. There is never an Event for
 // each task, and none for a plain success.
-import { findDeathCause, deathErrorTypes } from '#core/deaths/death-cause.ts';
+import { findDeathCause, deathErrorTypes } from '#core/pools/death-cause.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { gitopsOwnerOf } from '#core/resources/gitops-owner.ts';
 import type { WorkflowEventReason, WorkflowReason } from '#core/resources/reasons.ts';
@@ -8,14 +8,14 @@ import { olderReleaseCondition } from '#core/resources/workflow/releases.ts';
 import { knownStatusOf, isTrimmed, keptSpecOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { describeFailedElement } from '#core/workflow/status/failure-text.ts';
-import { describeFailedHandlers } from '#core/workflow/status/handler-rows.ts';
-import { workerLostExceptions } from '#core/workflow/decide/observe-result.ts';
-import { unservedQueueAdvice } from '#core/why/queues/queue-cause.ts';
-import { describeDataLoss } from '#core/workflow/status/verdict.ts';
-import { positionsInSpec } from '#core/canvas/spec-positions.ts';
-import { nameTaskAt, type PositionOf } from '#core/canvas/step-position.ts';
+import type { Evaluation } from '#core/runs/workflow/evaluate/evaluation.ts';
+import { describeFailedElement } from '#core/runs/workflow/status/failure-text.ts';
+import { describeFailedHandlers } from '#core/runs/workflow/status/handler-rows.ts';
+import { workerLostExceptions } from '#core/runs/workflow/decide/observe-result.ts';
+import { unservedQueueAdvice } from '#core/reports/why/queues/queue-cause.ts';
+import { describeDataLoss } from '#core/runs/workflow/status/verdict.ts';
+import { positionsInSpec } from '#core/runs/canvas/spec-positions.ts';
+import { nameTaskAt, type PositionOf } from '#core/runs/canvas/step-position.ts';
 import type { EventRecorder } from '#io/kube/event-recorder.ts';
 import { resources } from '#io/kube/resource.ts';
 import { keptSettingsOf, ttlMsOf } from './workflow-settings.ts';

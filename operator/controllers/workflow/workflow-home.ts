@@ -3,9 +3,9 @@
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import type { RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { reportCause } from '#core/why/status-causes.ts';
-import type { RunObstacle } from '#core/workflow/status/verdict.ts';
+import type { RunOutline } from '#core/runs/workflow/admission/run-outline.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
+import type { RunObstacle } from '#core/runs/workflow/status/verdict.ts';
 import {
   type ConnectionState,
   failureOf,

@@ -1,19 +1,19 @@
 // Parses the spec of a Workflow and compiles it into the plan that the engine runs.
 import { createHash } from 'node:crypto';
-import { planOf } from '#core/canvas/compile.ts';
-import type { Canvas } from '#core/canvas/element.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import type { Canvas } from '#core/runs/canvas/element.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { defined } from '#core/base/defined.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { copyCanvasWithoutClientIds } from '#core/from-celery/spec/canvas-of-spec.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { copyCanvasWithoutClientIds } from '#core/runs/from-celery/spec/canvas-of-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { unresolvedTemplateOf } from '#core/resources/templates/template-reference.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import { outlineOf, type RunOutline } from '#core/workflow/admission/run-outline.ts';
-import { frozenSpecText } from '#core/workflow/publish/digest.ts';
-import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
-import { traceHeadersOf, type TraceHeaders } from '#core/telemetry/trace.ts';
+import { outlineOf, type RunOutline } from '#core/runs/workflow/admission/run-outline.ts';
+import { frozenSpecText } from '#core/runs/workflow/publish/digest.ts';
+import { lateEtaError } from '#core/runs/workflow/decide/late-eta.ts';
+import { traceHeadersOf, type TraceHeaders } from '#core/reports/telemetry/trace.ts';
 import { canvasOfSpec, isReference, outlinedSpec } from '#io/compression/packed-canvas.ts';
 import { resultExpiryOf, sentCanvasOf } from '../../canvas-intake/canvas-workflow.ts';
 import { callerOf } from '../../canvas-intake/template-caller.ts';

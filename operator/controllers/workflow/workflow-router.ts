@@ -1,15 +1,15 @@
 // Routes the tasks of a Workflow. It finds each task's TaskQueue in the namespace, and checks that the run's home
 // connection (the one whose Redis stores the run) can publish to that queue and read its results.
 import { defined } from '#core/base/defined.ts';
-import type { RetryPolicy } from '#core/canvas/element.ts';
-import { retryOf } from '#core/canvas/normalise.ts';
+import type { RetryPolicy } from '#core/runs/canvas/element.ts';
+import { retryOf } from '#core/runs/canvas/normalise.ts';
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import type { StatusCause } from '#core/resources/condition.ts';
 import type { WorkflowReason } from '#core/resources/reasons.ts';
 import { keyRulesOf } from '#core/resources/task-queue/key-rules-of.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { buildRouteTable, resolveQueue, type RoutedQueue, type RouteTable } from '#core/routing/route-table.ts';
+import { buildRouteTable, resolveQueue, type RoutedQueue, type RouteTable } from '#core/queues/routing/route-table.ts';
 import { locationOf, queueRefusalOf, type OpenConnection } from '../../connections/connection-state.ts';
 import type { NoRoute, Route, Router } from '../../engine/ports/route.ts';
 import { queuesWithOwnResults } from '../../observed/app-result-backend.ts';

@@ -6,15 +6,15 @@ import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
-import { noTelemetry } from '#core/telemetry/telemetry.ts';
-import { withGitOpsCondition } from '#core/workflow/status/gitops-conditions.ts';
+import { noTelemetry } from '#core/reports/telemetry/telemetry.ts';
+import { withGitOpsCondition } from '#core/runs/workflow/status/gitops-conditions.ts';
 import {
   isStateTransition,
   minStatusIntervalMs,
   reportDueMs,
   statusDue,
   type StatusDue,
-} from '#core/workflow/status/status-due.ts';
+} from '#core/runs/workflow/status/status-due.ts';
 import { heapBytesOf } from '#core/base/heap-bytes.ts';
 import {
   hasDueWaits,

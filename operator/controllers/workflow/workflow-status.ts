@@ -3,30 +3,30 @@
 import { defined } from '#core/base/defined.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { describeRestore } from '#core/resources/workflow/restored-workflow.ts';
 import { knownStatusOf, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { LostStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { leftBehindText } from '#core/why/queues/left-behind.ts';
-import { causeFields, isRunBlocked, type QueueCause } from '#core/why/runs/cause-in-status.ts';
-import { contenderOf, ticketOf } from '#core/workflow/admission/limit-queue.ts';
-import { encodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
-import { decide } from '#core/workflow/decide/decide.ts';
-import { fitStatus } from '#core/workflow/status/fit-status.ts';
-import { initialState } from '#core/workflow/state/initial-state.ts';
-import { clusterStartOf } from '#core/workflow/state/run-state.ts';
-import { readSlot, slotBytes, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
+import { leftBehindText } from '#core/reports/why/queues/left-behind.ts';
+import { causeFields, isRunBlocked, type QueueCause } from '#core/reports/why/runs/cause-in-status.ts';
+import { contenderOf, ticketOf } from '#core/runs/workflow/admission/limit-queue.ts';
+import { encodeCheckpoint } from '#core/runs/workflow/recovery/checkpoint.ts';
+import { decide } from '#core/runs/workflow/decide/decide.ts';
+import { fitStatus } from '#core/runs/workflow/status/fit-status.ts';
+import { initialState } from '#core/runs/workflow/state/initial-state.ts';
+import { clusterStartOf } from '#core/runs/workflow/state/run-state.ts';
+import { readSlot, slotBytes, slotStateAt, tickMs } from '#core/runs/workflow/state/slots.ts';
 import {
   statusOf,
   verdictStatus,
   waitingVerdict,
   type RunReport,
   type VerdictContext,
-} from '#core/workflow/status/status.ts';
-import { endNeverStarted } from '#core/workflow/status/never-started.ts';
-import { reportCause } from '#core/why/status-causes.ts';
-import type { RunObstacle } from '#core/workflow/status/verdict.ts';
+} from '#core/runs/workflow/status/status.ts';
+import { endNeverStarted } from '#core/runs/workflow/status/never-started.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
+import type { RunObstacle } from '#core/runs/workflow/status/verdict.ts';
 import { openWorkflow } from '#io/sealing/sealed-workflow.ts';
 import { formatConditionTime } from '../../conditions/condition-list.ts';
 import { hasReserve } from '../../connections/connection-state.ts';

@@ -16,7 +16,7 @@ import {
   type WorkloadFollowedReason,
   type WorkloadStatus,
 } from '#core/resources/worker-pool/workload-ref.ts';
-import { pluralize } from '#core/why/why.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import { restartedAtAnnotation, restartedAtIn } from '../../desired/quota-rollout.ts';
 import { followWorkload, type WorkloadConfig } from '../../desired/workload/follow-workload.ts';
 import { podLabelsOf } from '../../desired/workload/workload-deployment.ts';

@@ -1,6 +1,6 @@
 // Computes the updates to a run's backlog counts: how many due tasks backpressure holds back, for each queue. They are
 // stored in Redis with the run, so that pools also scale for tasks that are not in the broker yet.
-import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
+import type { AdvanceRequest } from '#core/runs/workflow/state/advance.ts';
 import type { DueAttempt, DueAttempts } from './due-attempts.ts';
 
 /** Returns the new count of each queue whose count differs from the one written last. */

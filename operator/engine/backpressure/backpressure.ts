@@ -1,7 +1,7 @@
 // Backpressure for the tasks of Workflows: keeps only a few messages waiting in each broker queue, and holds the other
 // due tasks in the operator. That way runs share a queue fairly, and a wide map cannot block a short chain.
-import { oldestWaitingSince, recordFlowReading, type QueueFlow } from '#core/traffic/queue-flow.ts';
-import type { KeyedQueueLoad } from '#core/workflow/decide/backpressure.ts';
+import { oldestWaitingSince, recordFlowReading, type QueueFlow } from '#core/queues/traffic/queue-flow.ts';
+import type { KeyedQueueLoad } from '#core/runs/workflow/decide/backpressure.ts';
 import type { Clock } from '../ports/run-ports.ts';
 import type { Bid, RunUsage } from './bid.ts';
 import { QueueLimiter } from './queue-limiter.ts';

@@ -1,13 +1,13 @@
 // Collects the task attempts that a run could publish now, with their routes and priorities, within the run's
 // `maxParallel`. Backpressure then decides how many of them are published.
 import { backoffMs } from '#core/base/backoff.ts';
-import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import { stepAt, type TaskStep } from '#core/canvas/plan.ts';
-import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/routing-class.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { forEachPage } from '#core/workflow/evaluate/evaluation-cache.ts';
-import { isInFlight, readSlot, slotStateAt, tickMs, type Slot } from '#core/workflow/state/slots.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
+import { stepAt, type TaskStep } from '#core/runs/canvas/plan.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/runs/workflow/evaluate/routing-class.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { forEachPage } from '#core/runs/workflow/evaluate/evaluation-cache.ts';
+import { isInFlight, readSlot, slotStateAt, tickMs, type Slot } from '#core/runs/workflow/state/slots.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
 import { isRoute, type NoRoute, type Route, type RouteCache } from '../ports/route.ts';
 import { defaultPriority } from './backpressure.ts';
 

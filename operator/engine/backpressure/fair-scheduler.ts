@@ -1,6 +1,6 @@
 // Two-level fair scheduling for one queue and priority: permits (each the right to publish one message) are divided
 // equally among teams, and then equally among the runs of each team.
-import { shareFairly } from '#core/workflow/decide/backpressure.ts';
+import { shareFairly } from '#core/runs/workflow/decide/backpressure.ts';
 import { heldBy, type Bid, type RunUsage, type Team } from './bid.ts';
 import { RoundRobin } from './round-robin.ts';
 

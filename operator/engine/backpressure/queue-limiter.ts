@@ -9,7 +9,7 @@ import {
   maxExpeditedSlots,
   type KeyedQueueLoad,
   type BackpressureFacts,
-} from '#core/workflow/decide/backpressure.ts';
+} from '#core/runs/workflow/decide/backpressure.ts';
 import { heldBy, type Bid, type RunUsage, type Team } from './bid.ts';
 import { SlidingWindowCounter } from './sliding-window-counter.ts';
 import { TaskDurations } from './task-durations.ts';

@@ -1,10 +1,10 @@
 // One run's side of backpressure. It tells the engine's limiter what the run has in flight, and obtains permits, each
 // the right to publish one message, for the run's due attempts.
-import type { Plan } from '#core/canvas/plan.ts';
-import type { Decision } from '#core/workflow/decide/decide.ts';
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import type { RunState } from '#core/workflow/state/run-state.ts';
-import { isInFlight, slotStateAt } from '#core/workflow/state/slots.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import type { Decision } from '#core/runs/workflow/decide/decide.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import type { RunState } from '#core/runs/workflow/state/run-state.ts';
+import { isInFlight, slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { DueAttempt, DueAttempts } from './due-attempts.ts';
 import type { Backpressure } from './backpressure.ts';
 

@@ -1,8 +1,8 @@
 // The interfaces through which the task result cache (the `cache` option of tasks) reads a live run and reaches the
 // outside.
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import type { RunIdentity } from '#core/workflow/publish/message.ts';
-import type { UnfetchedTexts } from '#core/workflow/state/unfetched-texts.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import type { RunIdentity } from '#core/runs/workflow/publish/message.ts';
+import type { UnfetchedTexts } from '#core/runs/workflow/state/unfetched-texts.ts';
 import type { Route } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { RunSettings } from '../ports/run-settings.ts';

@@ -1,15 +1,15 @@
 // Before a cached map with `chunk` or `batch` begins, looks up its items in the result cache and groups them into hits
 // and misses. The misses then fill members of their own, so that cached items are not recomputed.
 import { limits } from '#core/base/limits.ts';
-import { itemsExceedCache } from '#core/cache/cache-entry.ts';
-import { cachedItemsOf, type CachedItems } from '#core/cache/uses-cache.ts';
-import type { GroupsOf } from '#core/workflow/decide/expand-maps.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { encodeGroups, itemGroups, itemIndexes } from '#core/workflow/state/item-groups.ts';
-import { memberCount, textsOfItems } from '#core/workflow/state/items.ts';
-import { TextsLeft } from '#core/workflow/state/unfetched-texts.ts';
-import { failureOfValue } from '#core/workflow/values/value-failure.ts';
-import { itemsOfMap } from '#core/workflow/values/value.ts';
+import { itemsExceedCache } from '#core/tasks/cache/cache-entry.ts';
+import { cachedItemsOf, type CachedItems } from '#core/tasks/cache/uses-cache.ts';
+import type { GroupsOf } from '#core/runs/workflow/decide/expand-maps.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { encodeGroups, itemGroups, itemIndexes } from '#core/runs/workflow/state/item-groups.ts';
+import { memberCount, textsOfItems } from '#core/runs/workflow/state/items.ts';
+import { TextsLeft } from '#core/runs/workflow/state/unfetched-texts.ts';
+import { failureOfValue } from '#core/runs/workflow/values/value-failure.ts';
+import { itemsOfMap } from '#core/runs/workflow/values/value.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { keysOfItems, maxKeysPerPass } from './call-keys.ts';

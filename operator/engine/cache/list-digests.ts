@@ -12,10 +12,10 @@ import {
   referenceText,
 } from '#core/celery/values/large-value.ts';
 import { rangeHashFieldsOf, itemsOfRange, rangesIn, type FoundRange } from '#core/celery/values/list-parts.ts';
-import type { Call } from '#core/workflow/publish/call.ts';
-import { slotOfField } from '#core/workflow/state/retained-field.ts';
-import { TextsLeft } from '#core/workflow/state/unfetched-texts.ts';
-import type { RunState } from '#core/workflow/state/run-state.ts';
+import type { Call } from '#core/runs/workflow/publish/call.ts';
+import { slotOfField } from '#core/runs/workflow/state/retained-field.ts';
+import { TextsLeft } from '#core/runs/workflow/state/unfetched-texts.ts';
+import type { RunState } from '#core/runs/workflow/state/run-state.ts';
 
 /**
  * Returns the call with its ranges replaced by digests. Throws `TextsLeft` until all stored results have been hashed,

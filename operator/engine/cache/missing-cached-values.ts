@@ -3,12 +3,12 @@
 import { limits } from '#core/base/limits.ts';
 import { folderOf, isCacheFolder, storedReferences, runOfFolder } from '#core/celery/values/large-value.ts';
 import { missingValueMessage } from '#core/connection/value-store-errors.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { readError } from '#core/workflow/state/failure.ts';
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { runsOnce } from '#core/workflow/state/runs-once.ts';
-import { isCachedAt, readSlot } from '#core/workflow/state/slots.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { readError } from '#core/runs/workflow/state/failure.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import { runsOnce } from '#core/runs/workflow/state/runs-once.ts';
+import { isCachedAt, readSlot } from '#core/runs/workflow/state/slots.ts';
 import type { CachingRun } from './cache-ports.ts';
 
 export interface MissingCachedValues {

@@ -2,14 +2,14 @@
 // another release, or with a large value that no longer exists.
 import { chunksOf } from '#core/base/chunks.ts';
 import { isLongerThan } from '#core/base/utf8-length.ts';
-import type { CacheEntry } from '#core/cache/cache-entry.ts';
-import { acceptsRelease, type KnownRelease } from '#core/cache/entry-release.ts';
-import type { TaskStep } from '#core/canvas/plan.ts';
-import { tasksReadByConditions } from '#core/canvas/read-values.ts';
+import type { CacheEntry } from '#core/tasks/cache/cache-entry.ts';
+import { acceptsRelease, type KnownRelease } from '#core/tasks/cache/entry-release.ts';
+import type { TaskStep } from '#core/runs/canvas/plan.ts';
+import { tasksReadByConditions } from '#core/runs/canvas/read-values.ts';
 import { storedReferences } from '#core/celery/values/large-value.ts';
-import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { joinFor } from '#core/workflow/publish/join.ts';
+import { resultLimitOf } from '#core/runs/workflow/decide/result-limit.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { joinFor } from '#core/runs/workflow/publish/join.ts';
 import { arraysOf, valuesAboveOf } from '../ports/values-above.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { maxKeysPerPass, type CachedRoute, type CachedTask } from './call-keys.ts';

@@ -1,13 +1,13 @@
 // Maps the task ids that Celery clients chose (client ids) to the engine's own ids, which encode run, step and attempt,
 // and back, for all runs of an engine. Only one task at a time may use a client id, because two results under one id
 // could not be told apart.
-import { isOver } from '#core/workflow/evaluate/element-state.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { forEachClientId } from '#core/workflow/publish/client-id.ts';
-import { taskIdOf, type RunIdentity } from '#core/workflow/publish/message.ts';
-import type { StepMember } from '#core/workflow/state/expanded-map.ts';
-import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import { readSlot } from '#core/workflow/state/slots.ts';
+import { isOver } from '#core/runs/workflow/evaluate/element-state.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { forEachClientId } from '#core/runs/workflow/publish/client-id.ts';
+import { taskIdOf, type RunIdentity } from '#core/runs/workflow/publish/message.ts';
+import type { StepMember } from '#core/runs/workflow/state/expanded-map.ts';
+import { taskSlotOf } from '#core/runs/workflow/state/layout.ts';
+import { readSlot } from '#core/runs/workflow/state/slots.ts';
 
 /** The part of a `LiveRun` that the registry needs. */
 export interface HoldingRun {

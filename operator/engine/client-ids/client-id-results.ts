@@ -4,25 +4,30 @@
 import { chunksOf } from '#core/base/chunks.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { isLoneErrback } from '#core/canvas/members.ts';
-import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/canvas/plan.ts';
+import { isLoneErrback } from '#core/runs/canvas/members.ts';
+import { stepAt, type Plan, type PlanStep, type TaskStep } from '#core/runs/canvas/plan.ts';
 import { neutralizeReferences } from '#core/celery/values/large-value.ts';
 import { withTaskName } from '#core/celery/results/extended-result.ts';
 import { copyResultToId } from '#core/celery/results/result-copy.ts';
 import { encodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
-import { isOver } from '#core/workflow/evaluate/element-state.ts';
-import { missingInputOf } from '#core/workflow/evaluate/missing-input.ts';
-import { forEachClientId, clientIdOf, succeededUnderClientId } from '#core/workflow/publish/client-id.ts';
-import { endedTaskId, hasClientId, isStoredByWorker } from '#core/workflow/publish/message.ts';
-import type { SlotRecord } from '#core/workflow/state/advance.ts';
-import type { StepMember } from '#core/workflow/state/expanded-map.ts';
-import { engineFailure } from '#core/workflow/state/failure.ts';
-import { slotOf, taskSlotOf } from '#core/workflow/state/layout.ts';
-import { hasEnded, readSlot } from '#core/workflow/state/slots.ts';
-import { failureAt } from '#core/workflow/evaluate/failed-member.ts';
-import { revokedResult, endOfFailure, NeverRanEnds, type NeverRanResult } from '#core/workflow/values/never-ran.ts';
-import { withoutAdded } from '#core/workflow/values/added-members.ts';
-import { valueOf } from '#core/workflow/values/value.ts';
+import { isOver } from '#core/runs/workflow/evaluate/element-state.ts';
+import { missingInputOf } from '#core/runs/workflow/evaluate/missing-input.ts';
+import { forEachClientId, clientIdOf, succeededUnderClientId } from '#core/runs/workflow/publish/client-id.ts';
+import { endedTaskId, hasClientId, isStoredByWorker } from '#core/runs/workflow/publish/message.ts';
+import type { SlotRecord } from '#core/runs/workflow/state/advance.ts';
+import type { StepMember } from '#core/runs/workflow/state/expanded-map.ts';
+import { engineFailure } from '#core/runs/workflow/state/failure.ts';
+import { slotOf, taskSlotOf } from '#core/runs/workflow/state/layout.ts';
+import { hasEnded, readSlot } from '#core/runs/workflow/state/slots.ts';
+import { failureAt } from '#core/runs/workflow/evaluate/failed-member.ts';
+import {
+  revokedResult,
+  endOfFailure,
+  NeverRanEnds,
+  type NeverRanResult,
+} from '#core/runs/workflow/values/never-ran.ts';
+import { withoutAdded } from '#core/runs/workflow/values/added-members.ts';
+import { valueOf } from '#core/runs/workflow/values/value.ts';
 import { isRoute, RouteCache, type Router, type Route } from '../ports/route.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { TextFetcher } from '../run/text-fetcher.ts';

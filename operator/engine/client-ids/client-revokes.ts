@@ -1,7 +1,7 @@
 // Applies a Celery client's `revoke()` of a client-chosen task id to the attempt that is in flight. The broadcast alone
 // is not enough: that attempt may have another id, or wait in a queue whose pool has no pod to receive it.
 import { errorText } from '#core/base/error-text.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { RunHandle } from '../run/run-handle.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';

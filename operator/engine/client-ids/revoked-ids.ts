@@ -1,7 +1,7 @@
 // Remembers the task ids that were recently revoked in a namespace, as Celery's workers do, so that the engine can stop
 // the tasks to which a client gave these ids.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { engineFailure } from '#core/workflow/state/failure.ts';
+import { engineFailure } from '#core/runs/workflow/state/failure.ts';
 
 export const revokedFailure = engineFailure('Cancelled', 'a Celery client revoked the task');
 

@@ -1,14 +1,14 @@
 // Decides for the attempts of one run whether a message carries the task id that a Celery client chose, and whether the
 // client has revoked that id.
 import { utf8Length } from '#core/base/utf8-length.ts';
-import { clientIdOf } from '#core/workflow/publish/client-id.ts';
-import type { StepMember } from '#core/workflow/state/expanded-map.ts';
-import { readSlot, tickMs } from '#core/workflow/state/slots.ts';
+import { clientIdOf } from '#core/runs/workflow/publish/client-id.ts';
+import type { StepMember } from '#core/runs/workflow/state/expanded-map.ts';
+import { readSlot, tickMs } from '#core/runs/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { DueAttempt } from '../backpressure/due-attempts.ts';
 import { firstIdOf, type ClientIdRegistry, type HoldingRun } from './client-id-registry.ts';
 import type { Revoke } from './revoked-ids.ts';
-import { clusterStartOf } from '#core/workflow/state/run-state.ts';
+import { clusterStartOf } from '#core/runs/workflow/state/run-state.ts';
 
 /** AMQP carries a message's id in `correlation_id`, a short string of at most this length. */
 const maxAmqpIdBytes = 255;

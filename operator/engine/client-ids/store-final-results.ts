@@ -6,7 +6,7 @@ import { encodeCopyRequest, type CopyRequest } from '#core/celery/results/copy-r
 import { resultTtlSeconds, type ResultExpiry } from '#core/celery/results/result-expiry.ts';
 import { encodeResultMeta, mayHaveEnded } from '#core/celery/results/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import type { Failure } from '#core/workflow/state/failure.ts';
+import type { Failure } from '#core/runs/workflow/state/failure.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { batchByBytes } from '../memory/batch-by-bytes.ts';
 import type { RunBroker, RunPorts } from '../ports/run-ports.ts';

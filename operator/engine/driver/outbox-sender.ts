@@ -3,10 +3,10 @@
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { messageIdOf } from '#core/workflow/publish/message.ts';
-import { isCancelledOrAborted } from '#core/workflow/state/aborted.ts';
-import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
+import { messageIdOf } from '#core/runs/workflow/publish/message.ts';
+import { isCancelledOrAborted } from '#core/runs/workflow/state/aborted.ts';
+import { taskSlotOf } from '#core/runs/workflow/state/layout.ts';
+import { isInFlight, readSlot } from '#core/runs/workflow/state/slots.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { RunHandle } from '../run/run-handle.ts';

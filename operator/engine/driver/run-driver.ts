@@ -2,9 +2,9 @@
 // (one decide-and-write cycle) of its `LiveRun`, then publishes the messages in its outbox, and stores the outcome when
 // the run ends. Passes never overlap, and failures are retried with backoff.
 import { shardOf } from '#core/base/task-id.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
-import { slotBytes } from '#core/workflow/state/slots.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import type { RecoveredRun } from '#core/runs/workflow/recovery/recover.ts';
+import { slotBytes } from '#core/runs/workflow/state/slots.ts';
 import { outstandingOf } from '#operator/engine/run/outstanding.ts';
 import { concludeRun, dropRun, storeExpiredSuccess } from '../run/conclude.ts';
 import { recoveredWithout } from '../run/data-loss.ts';

@@ -1,6 +1,6 @@
 // Collects from a run's driver the facts from which the Workflow's status is computed.
-import type { VerdictInput } from '#core/workflow/status/verdict.ts';
-import type { RunReport } from '#core/workflow/status/status.ts';
+import type { VerdictInput } from '#core/runs/workflow/status/verdict.ts';
+import type { RunReport } from '#core/runs/workflow/status/status.ts';
 import type { Route } from '../ports/route.ts';
 import type { RunDriver } from './run-driver.ts';
 

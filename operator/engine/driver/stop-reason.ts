@@ -1,7 +1,7 @@
 // Checks that a run found in Redis is one that this operator can continue: it must have been planned by the same
 // planner version, and from the same spec.
-import { planVersion } from '#core/canvas/plan.ts';
-import type { RunHead } from '#core/workflow/state/advance.ts';
+import { planVersion } from '#core/runs/canvas/plan.ts';
+import type { RunHead } from '#core/runs/workflow/state/advance.ts';
 import type { Stopped } from './run-driver.ts';
 
 /** Why this operator must not drive a run. Undefined if it may. */

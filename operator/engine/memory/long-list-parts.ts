@@ -1,14 +1,14 @@
 // Picks the results that can be evicted from the operator's memory as soon as they are recorded: the members of a long
 // list, which will probably be passed on by reference.
 import { limits } from '#core/base/limits.ts';
-import { joinsOf } from '#core/canvas/joins.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import { joinsOf } from '#core/runs/canvas/joins.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { hasInlineValue } from '#core/celery/values/inline-value.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
-import type { SlotRecord } from '#core/workflow/state/advance.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { slotCount } from '#core/workflow/state/layout.ts';
-import type { RunState } from '#core/workflow/state/run-state.ts';
+import type { SlotRecord } from '#core/runs/workflow/state/advance.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { slotCount } from '#core/runs/workflow/state/layout.ts';
+import type { RunState } from '#core/runs/workflow/state/run-state.ts';
 
 /** Shorter results are not worth evicting. */
 const minLength = 16 * 1024;

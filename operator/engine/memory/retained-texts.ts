@@ -1,7 +1,7 @@
 // An evictable in-memory cache of the results and failures that one run has stored in Redis, by task (the index of its
 // state slot). `RetainedBudget` makes it evict texts when the operator's memory limits are exceeded.
-import type { RetainedTextLookup } from '#core/workflow/state/run-state.ts';
-import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
+import type { RetainedTextLookup } from '#core/runs/workflow/state/run-state.ts';
+import type { RetainedText } from '#core/runs/workflow/state/unfetched-texts.ts';
 import type { RetainedBudget, ResultHolder } from './retained-budget.ts';
 
 export interface RetainedTextsOptions {

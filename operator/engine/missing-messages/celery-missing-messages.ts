@@ -8,8 +8,8 @@ import {
   classifyMissingMessage,
   type MessageHolder,
   type WorkerCensus,
-} from '#core/workflow/decide/missing-message.ts';
-import { readSlot, slotStateAt, ticksAt, tickMs } from '#core/workflow/state/slots.ts';
+} from '#core/runs/workflow/decide/missing-message.ts';
+import { readSlot, slotStateAt, ticksAt, tickMs } from '#core/runs/workflow/state/slots.ts';
 import type { TaskHolders } from '#io/brokers/task-holders.ts';
 import type { BrokerQueries } from './broker-queries.ts';
 import { ShutdownNotices, shutdownGraceMs } from './shutdown-notices.ts';

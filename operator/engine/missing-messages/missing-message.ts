@@ -1,10 +1,10 @@
 // Reports a task whose message has vanished without a result to its run, as a lost attempt or as a failure that
 // explains the likely cause.
-import { unknownCause } from '#core/deaths/death-cause.ts';
-import type { MissingMessageVerdict } from '#core/workflow/decide/missing-message.ts';
-import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { forbiddenByApp } from '#core/workflow/state/runs-once.ts';
-import { taskIdOf } from '#core/workflow/publish/message.ts';
+import { unknownCause } from '#core/pools/death-cause.ts';
+import type { MissingMessageVerdict } from '#core/runs/workflow/decide/missing-message.ts';
+import { engineFailure, type Failure } from '#core/runs/workflow/state/failure.ts';
+import { forbiddenByApp } from '#core/runs/workflow/state/runs-once.ts';
+import { taskIdOf } from '#core/runs/workflow/publish/message.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 
 /** A message that cannot be found any more, and what that means for its attempt. */

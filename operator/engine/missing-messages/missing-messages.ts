@@ -2,7 +2,7 @@
 // ended them without one, or somebody removed them. The periodic poll for results (`Sweep`) calls this so that a run
 // does not wait forever.
 import { noResultMarkerIdOf } from '#core/base/task-id.ts';
-import { earlyAckMarker } from '#core/workflow/state/runs-once.ts';
+import { earlyAckMarker } from '#core/runs/workflow/state/runs-once.ts';
 import { CeleryMissingMessages } from './celery-missing-messages.ts';
 import { BrokerQueries } from './broker-queries.ts';
 import type { Outstanding } from '../run/outstanding.ts';

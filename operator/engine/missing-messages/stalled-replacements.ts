@@ -1,6 +1,6 @@
 // Detects lost tasks in a replacement. A task that calls Celery's `self.replace()` leaves its step waiting for other
 // tasks, the parts; if one of those vanishes, the step would wait forever.
-import { decodeOpenParts } from '#core/attempts/open-parts.ts';
+import { decodeOpenParts } from '#core/tasks/attempts/open-parts.ts';
 import { mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { Outstanding } from '../run/outstanding.ts';

@@ -2,10 +2,10 @@
 // whose notification was missed, and then searches for lost messages.
 import { errorText } from '#core/base/error-text.ts';
 import { mayHaveEnded, resultBytesOf, isFinalResult, statusOf } from '#core/celery/results/result-meta.ts';
-import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
+import { resultLimitOf } from '#core/runs/workflow/decide/result-limit.ts';
 import { limits } from '#core/base/limits.ts';
-import { taskIdOf } from '#core/workflow/publish/message.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { taskIdOf } from '#core/runs/workflow/publish/message.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { ResultPreview } from '#io/results/result-store.ts';
 import type { WorkerReports, Unaccounted } from './worker-reports.ts';
 import { MissingMessages } from './missing-messages.ts';

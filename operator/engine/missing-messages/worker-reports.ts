@@ -1,7 +1,8 @@
-// Workers of pools write an attempt event when a task starts or ends (`core/attempts/attempt-event.ts`). This file
-// applies those events to the runs. An event from the worker that holds a task takes precedence over anything inferred
-// from queues or timeouts. Workers outside of pools write no events, so a result from one of them always counts.
-import { decodeAttemptEvent, isAttemptEventText, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+// Workers of pools write an attempt event when a task starts or ends (`core/tasks/attempts/attempt-event.ts`). This
+// file applies those events to the runs. An event from the worker that holds a task takes precedence over anything
+// inferred from queues or timeouts. Workers outside of pools write no events, so a result from one of them always
+// counts.
+import { decodeAttemptEvent, isAttemptEventText, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId, encodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
@@ -10,10 +11,10 @@ import {
   isAttemptActive,
   observeAttemptEvent,
   wasInterrupted,
-} from '#core/workflow/decide/observe-attempt-event.ts';
-import { isWithinAborted } from '#core/workflow/state/aborted.ts';
-import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+} from '#core/runs/workflow/decide/observe-attempt-event.ts';
+import { isWithinAborted } from '#core/runs/workflow/state/aborted.ts';
+import { taskSlotOf } from '#core/runs/workflow/state/layout.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { readAttemptEvents } from '../ports/attempt-events.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { RunHandle } from '../run/run-handle.ts';

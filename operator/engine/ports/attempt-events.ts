@@ -1,4 +1,4 @@
-import { decodeAttemptEvent, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import { decodeAttemptEvent, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import type { RunPorts } from './run-ports.ts';
 

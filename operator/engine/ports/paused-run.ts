@@ -1,8 +1,8 @@
 // Decides whether a run must hold back all its messages. It must while its Workflow is suspended. It also must after it
 // has begun a new round (another try, after `retryFailed` or a data loss), until the Workflow's status records that
 // round. Other operators learn of the round from the status.
-import type { RunIdentity } from '#core/workflow/publish/message.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import type { RunIdentity } from '#core/runs/workflow/publish/message.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
 import type { RunSettings } from './run-settings.ts';
 
 interface PausableRun {

@@ -1,12 +1,12 @@
 // The engine's view of task routing. A `Router`, which a controller supplies, maps a task to a `Route`: its queue and
 // broker, and the properties of that queue that affect how the message is built and monitored.
-import type { RunObstacle } from '#core/workflow/status/verdict.ts';
-import type { RetryPolicy } from '#core/canvas/element.ts';
-import type { TaskStep } from '#core/canvas/plan.ts';
-import type { QueueRetry } from '#core/workflow/decide/task-transitions.ts';
-import { isEscalated } from '#core/workflow/evaluate/routing-class.ts';
-import type { Dispatch } from '#core/workflow/state/advance.ts';
-import type { Slot } from '#core/workflow/state/slots.ts';
+import type { RunObstacle } from '#core/runs/workflow/status/verdict.ts';
+import type { RetryPolicy } from '#core/runs/canvas/element.ts';
+import type { TaskStep } from '#core/runs/canvas/plan.ts';
+import type { QueueRetry } from '#core/runs/workflow/decide/task-transitions.ts';
+import { isEscalated } from '#core/runs/workflow/evaluate/routing-class.ts';
+import type { Dispatch } from '#core/runs/workflow/state/advance.ts';
+import type { Slot } from '#core/runs/workflow/state/slots.ts';
 
 /** How a message reaches a queue. */
 export interface Route {

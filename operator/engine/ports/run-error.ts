@@ -1,7 +1,7 @@
 // Classifies an exception from driving a run as an unreachable or full server or as a bug in the operator, for the
 // Workflow's conditions.
 import { errorText } from '#core/base/error-text.ts';
-import type { Verdict } from '#core/workflow/status/verdict.ts';
+import type { Verdict } from '#core/runs/workflow/status/verdict.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { isRedisFull } from '#io/redis/full-redis.ts';
 

@@ -1,11 +1,11 @@
 // The interfaces through which the run engine reaches the outside: run store, result store, cache, broker, clock and
 // log. The operator passes Redis-backed ones; `arpeggio run` and the tests pass in-memory ones.
-import type { KnownRelease } from '#core/cache/entry-release.ts';
-import type { CacheLimits } from '#core/cache/cache-entry.ts';
+import type { KnownRelease } from '#core/tasks/cache/entry-release.ts';
+import type { CacheLimits } from '#core/tasks/cache/cache-entry.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
-import type { Telemetry } from '#core/telemetry/telemetry.ts';
-import type { Tracing } from '#core/telemetry/trace.ts';
+import type { Telemetry } from '#core/reports/telemetry/telemetry.ts';
+import type { Tracing } from '#core/reports/telemetry/trace.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
 import type { CacheStore } from '#io/cache/cache-store.ts';

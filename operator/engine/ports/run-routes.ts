@@ -1,9 +1,9 @@
 // Resolves the route (queue and broker) of any task of one run, given the index of its state slot (its stored state).
-import { stepAt, type Plan, type PlanStep } from '#core/canvas/plan.ts';
-import type { Decision } from '#core/workflow/decide/decide.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import { stepAt, type Plan, type PlanStep } from '#core/runs/canvas/plan.ts';
+import type { Decision } from '#core/runs/workflow/decide/decide.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { readSlot, type Slot } from '#core/runs/workflow/state/slots.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
 import { isRoute, RouteCache, type Route, type Router } from './route.ts';
 
 /** Routes follow the current TaskQueues, so they may differ from those at the time of publishing. */

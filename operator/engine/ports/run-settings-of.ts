@@ -1,7 +1,7 @@
 import { parseDurationMs } from '#core/base/duration.ts';
 import { plainNumber } from '#core/base/json-text.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import type { RunFacts } from '#core/workflow/decide/evaluate-conditions.ts';
+import type { RunFacts } from '#core/runs/workflow/decide/evaluate-conditions.ts';
 import type { RunSettings } from './run-settings.ts';
 
 /** Extracts the engine's settings for a run (suspend, cancel, deadline, retries) from a Workflow's parsed spec. */

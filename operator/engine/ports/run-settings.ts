@@ -1,5 +1,5 @@
-import type { TraceHeaders } from '#core/telemetry/trace.ts';
-import type { RunFacts } from '#core/workflow/decide/evaluate-conditions.ts';
+import type { TraceHeaders } from '#core/reports/telemetry/trace.ts';
+import type { RunFacts } from '#core/runs/workflow/decide/evaluate-conditions.ts';
 
 /**
  * The settings that a Workflow gives its run, apart from the canvas. All except `run`, `maxParallel`, `noCache`,

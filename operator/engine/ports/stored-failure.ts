@@ -1,7 +1,7 @@
 // Writes failures that the engine detected itself, such as a lost worker, to Celery's result store. The messages that
 // bring errbacks to Celery workers (`core/celery/carrier.ts`) read the failure from there.
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
-import type { StoredFailure } from '#core/workflow/publish/message.ts';
+import type { StoredFailure } from '#core/runs/workflow/publish/message.ts';
 import type { RunPorts } from './run-ports.ts';
 
 /** Stores each failure as a FAILURE result under its task id. Idempotent. */

@@ -1,9 +1,9 @@
 // Decides the size above which a task's result goes to the value store (an object store or a volume) instead of Redis.
-import type { TaskStep } from '#core/canvas/plan.ts';
-import { finalTasks, tasksReadByOperator, tasksSplitByOperator } from '#core/canvas/read-values.ts';
+import type { TaskStep } from '#core/runs/canvas/plan.ts';
+import { finalTasks, tasksReadByOperator, tasksSplitByOperator } from '#core/runs/canvas/read-values.ts';
 import type { Arrays } from '#core/celery/values/inline-value.ts';
-import { resultLimitOf } from '#core/workflow/decide/result-limit.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
+import { resultLimitOf } from '#core/runs/workflow/decide/result-limit.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
 import type { Route } from './route.ts';
 
 /**

@@ -1,7 +1,7 @@
 // The first step of starting or resuming a run: creates its state in Redis, or loads it if it exists, under this
 // operator's fencing token.
 import { run48Of, shardOf } from '#core/base/task-id.ts';
-import { planVersion } from '#core/canvas/plan.ts';
+import { planVersion } from '#core/runs/canvas/plan.ts';
 import type { BeginRequest, BeginResponse } from '#io/runs/run-store.ts';
 import { NotBegun } from './not-begun.ts';
 import type { RunPorts } from '../ports/run-ports.ts';

@@ -1,12 +1,12 @@
 // Decides whether Redis has lost state of a run, and how to rebuild it. It compares what is stored with two other
 // sources: the checkpoint (a compact copy of the state) in the Workflow's status, and what an earlier engine had in
 // memory. It does no IO.
-import { planVersion, type Plan } from '#core/canvas/plan.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import type { Checkpoint } from '#core/workflow/recovery/checkpoint.ts';
-import { recoverValues, withSurvivingTexts } from '#core/workflow/recovery/recover-values.ts';
-import { recoveredRun, recoverFromStatus, type RecoveredRun } from '#core/workflow/recovery/recover.ts';
-import { ticksSince } from '#core/workflow/state/slots.ts';
+import { planVersion, type Plan } from '#core/runs/canvas/plan.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import type { Checkpoint } from '#core/runs/workflow/recovery/checkpoint.ts';
+import { recoverValues, withSurvivingTexts } from '#core/runs/workflow/recovery/recover-values.ts';
+import { recoveredRun, recoverFromStatus, type RecoveredRun } from '#core/runs/workflow/recovery/recover.ts';
+import { ticksSince } from '#core/runs/workflow/state/slots.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 
 /** What a Workflow's status says about its run. An operator that never drove the run has only this. */

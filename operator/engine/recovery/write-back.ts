@@ -1,8 +1,8 @@
 // Writes a recovered run back to Redis after data loss, under this operator's fencing token, and counts the tasks that
 // must be repeated.
 import { shardOf } from '#core/base/task-id.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import type { RecoveredRun } from '#core/runs/workflow/recovery/recover.ts';
 import { RunStoreUnavailable, type RunKey } from '#io/runs/run-store.ts';
 import { maxShardTakeovers } from './find-or-create-run.ts';
 import type { RunPorts } from '../ports/run-ports.ts';

@@ -1,8 +1,8 @@
 // Detects that Redis has lost state of a run that this operator is driving, and rebuilds the run from the copy in
 // memory.
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { recoverValues, withSurvivingTexts } from '#core/workflow/recovery/recover-values.ts';
-import { recoveredRun, type RecoveredRun } from '#core/workflow/recovery/recover.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { recoverValues, withSurvivingTexts } from '#core/runs/workflow/recovery/recover-values.ts';
+import { recoveredRun, type RecoveredRun } from '#core/runs/workflow/recovery/recover.ts';
 import type { RunStateCache } from './run-state-cache.ts';
 import type { PassOutcome } from './pass.ts';
 

@@ -1,7 +1,7 @@
 // Buffers a run's observations (task results, starts and failures) until its next pass (one decide-and-write cycle of
 // the engine) processes them. Their size counts against the engine's inbox budget.
 import { limits } from '#core/base/limits.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
 import type { InboxBudget } from '../memory/inbox-budget.ts';
 
 /** The unprocessed observations of one run, oldest first. */

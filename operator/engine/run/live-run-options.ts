@@ -1,7 +1,7 @@
 // The constructor arguments of `LiveRun`, the in-memory state of one Workflow run: the run's own data, and the
 // dependencies that it shares with the other runs of its engine.
-import type { Plan } from '#core/canvas/plan.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { ClientIdRegistry } from '../client-ids/client-id-registry.ts';
 import type { InboxBudget } from '../memory/inbox-budget.ts';

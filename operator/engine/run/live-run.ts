@@ -1,15 +1,15 @@
 // One Workflow run in the operator's memory, and the pass that advances it. A pass takes the new observations, decides
 // what follows, and writes the outcomes and the next messages to Redis in one atomic call. `RunDriver` schedules the
 // passes.
-import type { Plan } from '#core/canvas/plan.ts';
-import type { AdvanceResponse, AdvanceRequest, StoredRun, RunHead } from '#core/workflow/state/advance.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import type { RunIdentity } from '#core/workflow/publish/message.ts';
-import type { GroupsOf } from '#core/workflow/decide/expand-maps.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import { lostWithResults } from '#core/workflow/decide/lost-list-results.ts';
-import { tickMs } from '#core/workflow/state/slots.ts';
-import { usesCache } from '#core/cache/uses-cache.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun, RunHead } from '#core/runs/workflow/state/advance.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import type { RunIdentity } from '#core/runs/workflow/publish/message.ts';
+import type { GroupsOf } from '#core/runs/workflow/decide/expand-maps.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import { lostWithResults } from '#core/runs/workflow/decide/lost-list-results.ts';
+import { tickMs } from '#core/runs/workflow/state/slots.ts';
+import { usesCache } from '#core/tasks/cache/uses-cache.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { ClientIdResults } from '../client-ids/client-id-results.ts';
 import { RunClientIds } from '../client-ids/run-client-ids.ts';

@@ -1,8 +1,8 @@
 // Lists the task attempts of a run that are in flight, with their result and message ids. Polls for results, cancels
 // and revokes start from this list.
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
-import { isInFlight, readSlot, slotStateAt, ticksAt } from '#core/workflow/state/slots.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import { messageIdOf, taskIdOf } from '#core/runs/workflow/publish/message.ts';
+import { isInFlight, readSlot, slotStateAt, ticksAt } from '#core/runs/workflow/state/slots.ts';
 import type { RunHandle } from './run-handle.ts';
 
 /** One attempt that is in flight: its message was published, and its end is not known. */

@@ -1,8 +1,8 @@
 // Types for a pass: one cycle of the engine over a run, which decides from new observations and then writes all changes
 // to Redis at once.
 import { limits } from '#core/base/limits.ts';
-import type { AdvanceResponse } from '#core/workflow/state/advance.ts';
-import type { RecoveredRun } from '#core/workflow/recovery/recover.ts';
+import type { AdvanceResponse } from '#core/runs/workflow/state/advance.ts';
+import type { RecoveredRun } from '#core/runs/workflow/recovery/recover.ts';
 
 type Refusal = Exclude<AdvanceResponse, { ok: true }>['refusal'];
 

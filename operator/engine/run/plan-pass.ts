@@ -1,10 +1,10 @@
 // Combines the decision of one pass (decide-and-write cycle) over a run and the messages that backpressure allows into
 // the one change that is written to Redis atomically.
-import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
-import type { Decision } from '#core/workflow/decide/decide.ts';
-import type { StoredFailure } from '#core/workflow/publish/message.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
-import type { UnfetchedTexts } from '#core/workflow/state/unfetched-texts.ts';
+import type { AdvanceRequest } from '#core/runs/workflow/state/advance.ts';
+import type { Decision } from '#core/runs/workflow/decide/decide.ts';
+import type { StoredFailure } from '#core/runs/workflow/publish/message.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
+import type { UnfetchedTexts } from '#core/runs/workflow/state/unfetched-texts.ts';
 import type { DueAttempt, DueAttempts } from '../backpressure/due-attempts.ts';
 import { backlogChanges } from '../backpressure/backlog-changes.ts';
 import { publicationsOf, type PublicationPorts, type PublishingRun } from './publication.ts';

@@ -2,20 +2,25 @@
 // An attempt whose message cannot be built is failed, or deferred until the results that it needs have been fetched.
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
-import { isLoneErrback } from '#core/canvas/members.ts';
-import { countsFromDue } from '#core/workflow/evaluate/counts-from-due.ts';
-import type { Dispatch, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
-import { callOf, type DueCall, type OutcomeOf } from '#core/workflow/publish/call.ts';
-import { failedAs } from '#core/workflow/evaluate/element-state.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { encodeFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { messageFor, type MessageForm, type RunIdentity, type StoredFailure } from '#core/workflow/publish/message.ts';
-import { joinFor } from '#core/workflow/publish/join.ts';
-import { outcomeOf } from '#core/workflow/publish/outcome.ts';
-import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
-import { missingInputOf, type MissingInput } from '#core/workflow/evaluate/missing-input.ts';
-import type { UnfetchedTexts } from '#core/workflow/state/unfetched-texts.ts';
-import { failureOfValue } from '#core/workflow/values/value-failure.ts';
+import { isLoneErrback } from '#core/runs/canvas/members.ts';
+import { countsFromDue } from '#core/runs/workflow/evaluate/counts-from-due.ts';
+import type { Dispatch, Publish, SlotRecord } from '#core/runs/workflow/state/advance.ts';
+import { callOf, type DueCall, type OutcomeOf } from '#core/runs/workflow/publish/call.ts';
+import { failedAs } from '#core/runs/workflow/evaluate/element-state.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { encodeFailure, type Failure } from '#core/runs/workflow/state/failure.ts';
+import {
+  messageFor,
+  type MessageForm,
+  type RunIdentity,
+  type StoredFailure,
+} from '#core/runs/workflow/publish/message.ts';
+import { joinFor } from '#core/runs/workflow/publish/join.ts';
+import { outcomeOf } from '#core/runs/workflow/publish/outcome.ts';
+import { readSlot, type Slot } from '#core/runs/workflow/state/slots.ts';
+import { missingInputOf, type MissingInput } from '#core/runs/workflow/evaluate/missing-input.ts';
+import type { UnfetchedTexts } from '#core/runs/workflow/state/unfetched-texts.ts';
+import { failureOfValue } from '#core/runs/workflow/values/value-failure.ts';
 import { encodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import { revokedFailure } from '../client-ids/revoked-ids.ts';
 import type { RunClientIds } from '../client-ids/run-client-ids.ts';

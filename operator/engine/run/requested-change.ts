@@ -1,11 +1,11 @@
 // Compares a Workflow's settings with its stored run, and derives the write that is still missing: a cancel (by the
 // user, the deadline or a failed release), or a new round (another try of the run) for `retryFailed`.
-import { staleSignalsOf } from '#core/workflow/signals/signal-use.ts';
-import type { AdvanceRequest, Cancelled } from '#core/workflow/state/advance.ts';
-import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { extendedRound } from '#core/workflow/recovery/retry-items.ts';
-import { countTasks } from '#core/workflow/status/summary.ts';
+import { staleSignalsOf } from '#core/runs/workflow/signals/signal-use.ts';
+import type { AdvanceRequest, Cancelled } from '#core/runs/workflow/state/advance.ts';
+import { newRoundSlots, nextRoundAt } from '#core/runs/workflow/recovery/new-round.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { extendedRound } from '#core/runs/workflow/recovery/retry-items.ts';
+import { countTasks } from '#core/runs/workflow/status/summary.ts';
 import type { PassOutcome } from './pass.ts';
 import type { RunStateCache } from './run-state-cache.ts';
 import type { RunSettings } from '../ports/run-settings.ts';

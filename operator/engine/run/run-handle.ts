@@ -1,4 +1,4 @@
-import type { Observation } from '#core/workflow/decide/observation.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
 import type { LiveRun } from './live-run.ts';
 
 /**

@@ -4,30 +4,30 @@
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
-import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import { stepAt, type Plan } from '#core/canvas/plan.ts';
+import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
+import { stepAt, type Plan } from '#core/runs/canvas/plan.ts';
 import { hasInlineValue } from '#core/celery/values/inline-value.ts';
 import { hasReference } from '#core/celery/values/large-value.ts';
-import { withoutSignals } from '#core/workflow/signals/signal.ts';
+import { withoutSignals } from '#core/runs/workflow/signals/signal.ts';
 import {
   type AdvanceRequest,
   type RunHead,
   type StoredRun,
   discardsOf,
   type Discards,
-} from '#core/workflow/state/advance.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { EvaluationCache } from '#core/workflow/evaluate/evaluation-cache.ts';
-import { decideInPlace, type Decision, type DecisionContext } from '#core/workflow/decide/decide.ts';
-import { routingClassOf } from '#core/workflow/evaluate/routing-class.ts';
-import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
-import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { conditionEvaluatorOf, type RunFacts } from '#core/workflow/decide/evaluate-conditions.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import type { RunState } from '#core/workflow/state/run-state.ts';
-import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
-import { slotBytes, slotStateAt, tickMs, ticksSince, writeSlot, type Moment } from '#core/workflow/state/slots.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+} from '#core/runs/workflow/state/advance.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { EvaluationCache } from '#core/runs/workflow/evaluate/evaluation-cache.ts';
+import { decideInPlace, type Decision, type DecisionContext } from '#core/runs/workflow/decide/decide.ts';
+import { routingClassOf } from '#core/runs/workflow/evaluate/routing-class.ts';
+import { evaluate } from '#core/runs/workflow/evaluate/evaluate.ts';
+import type { Evaluation } from '#core/runs/workflow/evaluate/evaluation.ts';
+import { conditionEvaluatorOf, type RunFacts } from '#core/runs/workflow/decide/evaluate-conditions.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import type { RunState } from '#core/runs/workflow/state/run-state.ts';
+import type { RetainedText } from '#core/runs/workflow/state/unfetched-texts.ts';
+import { slotBytes, slotStateAt, tickMs, ticksSince, writeSlot, type Moment } from '#core/runs/workflow/state/slots.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
 import { RetainedBudget } from '../memory/retained-budget.ts';
 import { RetainedTexts } from '../memory/retained-texts.ts';
 import { partsOfLongLists } from '../memory/long-list-parts.ts';

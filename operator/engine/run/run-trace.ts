@@ -2,7 +2,7 @@
 // for each task attempt and each wait. It also provides the `traceparent` header for task messages.
 import { defined } from '#core/base/defined.ts';
 import type { TaskId } from '#core/base/task-id.ts';
-import type { TaskOutcome } from '#core/telemetry/telemetry.ts';
+import type { TaskOutcome } from '#core/reports/telemetry/telemetry.ts';
 import {
   decodeTraceparent,
   encodeTraceparent,
@@ -12,8 +12,8 @@ import {
   type SpanContext,
   type TraceHeaders,
   type Tracing,
-} from '#core/telemetry/trace.ts';
-import type { RunIdentity } from '#core/workflow/publish/message.ts';
+} from '#core/reports/telemetry/trace.ts';
+import type { RunIdentity } from '#core/runs/workflow/publish/message.ts';
 import type { RunSettings } from '../ports/run-settings.ts';
 
 export interface TracedTask {

@@ -1,7 +1,7 @@
 // Counts, by queue, the tasks of an engine's runs that wait for a countdown, an `eta` or a retry backoff. The counts go
 // into each reading of queue depths.
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { retriesAt, slotStateAt } from '#core/workflow/state/slots.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import { retriesAt, slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { LiveRun } from './live-run.ts';
 
 type Counts = ReadonlyMap<string, number>;

@@ -1,12 +1,12 @@
 // Remembers, for the Workflow's status, what each task of a run last reported, which worker has it, and the error of
 // its last failed attempt. None of this is stored in Redis.
-import { stepAt, type Plan } from '#core/canvas/plan.ts';
-import { briefFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import type { AttemptReport, LastErrors, Observation } from '#core/workflow/decide/observation.ts';
-import type { RunState } from '#core/workflow/state/run-state.ts';
-import { readSlot } from '#core/workflow/state/slots.ts';
-import type { WorkersBySlot } from '#core/workflow/status/task-locations.ts';
+import { stepAt, type Plan } from '#core/runs/canvas/plan.ts';
+import { briefFailure, type Failure } from '#core/runs/workflow/state/failure.ts';
+import { taskSlotOf } from '#core/runs/workflow/state/layout.ts';
+import type { AttemptReport, LastErrors, Observation } from '#core/runs/workflow/decide/observation.ts';
+import type { RunState } from '#core/runs/workflow/state/run-state.ts';
+import { readSlot } from '#core/runs/workflow/state/slots.ts';
+import type { WorkersBySlot } from '#core/runs/workflow/status/task-locations.ts';
 
 /** Maximum number of map members that are remembered. A map may have 100,000. */
 const maxMembers = 100;

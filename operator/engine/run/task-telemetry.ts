@@ -1,14 +1,14 @@
 // Records the metrics and trace spans of a run's tasks (published, ended, time in the queue, running time), after the
 // store has acknowledged each write of the run's state.
-import { noTelemetry, taskOutcomeOf, type NamespacedName, type Telemetry } from '#core/telemetry/telemetry.ts';
-import { errorTypeOfRun, errorTypeOfTask } from '#core/telemetry/error-types.ts';
-import { stepAt } from '#core/canvas/plan.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { taskIdOf, type RunIdentity } from '#core/workflow/publish/message.ts';
-import type { SlotRecord } from '#core/workflow/state/advance.ts';
-import type { Decision } from '#core/workflow/decide/decide.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { isInFlight, readSlot, slotStateAt, tickMs, type Slot } from '#core/workflow/state/slots.ts';
+import { noTelemetry, taskOutcomeOf, type NamespacedName, type Telemetry } from '#core/reports/telemetry/telemetry.ts';
+import { errorTypeOfRun, errorTypeOfTask } from '#core/reports/telemetry/error-types.ts';
+import { stepAt } from '#core/runs/canvas/plan.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { taskIdOf, type RunIdentity } from '#core/runs/workflow/publish/message.ts';
+import type { SlotRecord } from '#core/runs/workflow/state/advance.ts';
+import type { Decision } from '#core/runs/workflow/decide/decide.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { isInFlight, readSlot, slotStateAt, tickMs, type Slot } from '#core/runs/workflow/state/slots.ts';
 import type { Route } from '../ports/route.ts';
 import type { DueAttempt } from '../backpressure/due-attempts.ts';
 import type { LiveRunOptions, LiveRunPorts } from './live-run-options.ts';

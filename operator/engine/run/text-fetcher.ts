@@ -2,7 +2,7 @@
 // registers the texts that it lacks; they are then fetched from Redis within the memory budget, and the next pass uses
 // them.
 import { limits } from '#core/base/limits.ts';
-import type { UnfetchedTexts } from '#core/workflow/state/unfetched-texts.ts';
+import type { UnfetchedTexts } from '#core/runs/workflow/state/unfetched-texts.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { WorkReservation } from '../memory/work-reservation.ts';
 import { batchByBytes } from '../memory/batch-by-bytes.ts';

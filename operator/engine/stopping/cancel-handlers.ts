@@ -1,7 +1,7 @@
 // Carries out `spec.cancelHandlers`: ends the handlers (`link`, `linkError` and `finally`) that a run waits for.
-import { engineFailure } from '#core/workflow/state/failure.ts';
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { readSlot } from '#core/workflow/state/slots.ts';
+import { engineFailure } from '#core/runs/workflow/state/failure.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import { readSlot } from '#core/runs/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { outstandingOf } from '../run/outstanding.ts';
 import type { RunHandle } from '../run/run-handle.ts';

@@ -2,10 +2,10 @@
 // Waiting messages are withdrawn, and running tasks are revoked.
 import { errorText } from '#core/base/error-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
-import { engineFailure } from '#core/workflow/state/failure.ts';
-import { isCancelledOrAborted } from '#core/workflow/state/aborted.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { isAttemptActive } from '#core/runs/workflow/decide/observe-attempt-event.ts';
+import { engineFailure } from '#core/runs/workflow/state/failure.ts';
+import { isCancelledOrAborted } from '#core/runs/workflow/state/aborted.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { readAttemptEvents } from '../ports/attempt-events.ts';
 import { outstandingOf, type Outstanding } from '../run/outstanding.ts';
 import type { RunHandle } from '../run/run-handle.ts';

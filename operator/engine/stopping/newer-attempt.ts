@@ -1,10 +1,10 @@
 // Stops a redundant retry: if an older attempt of a task succeeds after a newer one was published, the older success
 // counts and the newer attempt is withdrawn or revoked.
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import { succeeds } from '#core/workflow/decide/task-transitions.ts';
-import { messageIdOf } from '#core/workflow/publish/message.ts';
-import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
-import { taskSlotOf } from '#core/workflow/state/layout.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import { succeeds } from '#core/runs/workflow/decide/task-transitions.ts';
+import { messageIdOf } from '#core/runs/workflow/publish/message.ts';
+import { isInFlight, readSlot } from '#core/runs/workflow/state/slots.ts';
+import { taskSlotOf } from '#core/runs/workflow/state/layout.ts';
 import type { RunHandle } from '../run/run-handle.ts';
 import type { Outstanding } from '../run/outstanding.ts';
 import type { RunPorts } from '../ports/run-ports.ts';

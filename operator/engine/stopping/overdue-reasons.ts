@@ -1,9 +1,9 @@
 // Formats the error message of a task that exceeded a time limit, naming what it was waiting for: a suspension, a
 // missing route, the cache, `maxParallel` or a paused queue.
-import { stepAt } from '#core/canvas/plan.ts';
-import { pluralize } from '#core/why/why.ts';
-import { slotOf } from '#core/workflow/state/layout.ts';
-import type { Overdue } from '#core/workflow/status/overdue.ts';
+import { stepAt } from '#core/runs/canvas/plan.ts';
+import { pluralize } from '#core/reports/why/why.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
+import type { Overdue } from '#core/runs/workflow/status/overdue.ts';
 import type { Route } from '../ports/route.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import type { Outstanding } from '../run/outstanding.ts';

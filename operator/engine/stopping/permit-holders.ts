@@ -2,7 +2,7 @@
 // the Workflow of such a run is deleted, the run stays registered until its tasks have stopped. So this operator and the
 // next one know that its permit is still in use.
 import { errorText } from '#core/base/error-text.ts';
-import { parsePermit, type Permit } from '#core/workflow/admission/limit-queue.ts';
+import { parsePermit, type Permit } from '#core/runs/workflow/admission/limit-queue.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import { revokeIntervalMs, stopGraceMs } from './cancellation.ts';

@@ -2,10 +2,10 @@
 // that the worker does not serve. A worker that starts later might not know of the revoke, and run the task. So when
 // the engine sees REVOKED, it removes the task's message from its queue.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
-import { isCancelledOrAborted } from '#core/workflow/state/aborted.ts';
-import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
+import { messageIdOf, taskIdOf } from '#core/runs/workflow/publish/message.ts';
+import { isCancelledOrAborted } from '#core/runs/workflow/state/aborted.ts';
+import { taskSlotOf } from '#core/runs/workflow/state/layout.ts';
+import { isInFlight, readSlot } from '#core/runs/workflow/state/slots.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 import type { RunHandle } from '../run/run-handle.ts';
 import type { Outstanding } from '../run/outstanding.ts';

@@ -1,9 +1,9 @@
 // The timer of one run. It wakes the run when time alone makes something due: a countdown, a retry, a time limit, the
 // deadline, or the end of a cancel's grace period. It also enforces cancels, time limits and suspension.
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import { engineFailure } from '#core/workflow/state/failure.ts';
-import { tickMs } from '#core/workflow/state/slots.ts';
-import { overdueAttempts, type Overdue } from '#core/workflow/status/overdue.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import { engineFailure } from '#core/runs/workflow/state/failure.ts';
+import { tickMs } from '#core/runs/workflow/state/slots.ts';
+import { overdueAttempts, type Overdue } from '#core/runs/workflow/status/overdue.ts';
 import { cancelHandlers } from './cancel-handlers.ts';
 import { Cancellation } from './cancellation.ts';
 import { Suspension } from './suspension.ts';

@@ -1,9 +1,9 @@
 // Decides whether the code of a revoked task may still run. Cancelled and deleted runs both wait by this rule.
-import { eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import { partRanSuffix } from '#core/attempts/open-parts.ts';
+import { eventTimes, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import { partRanSuffix } from '#core/tasks/attempts/open-parts.ts';
 import { decodeResultMeta, mayHaveEnded, statusOf } from '#core/celery/results/result-meta.ts';
-import { endsStep, isAttemptActive } from '#core/workflow/decide/observe-attempt-event.ts';
-import { readError } from '#core/workflow/state/failure.ts';
+import { endsStep, isAttemptActive } from '#core/runs/workflow/decide/observe-attempt-event.ts';
+import { readError } from '#core/runs/workflow/state/failure.ts';
 import { readAttemptEvents } from '../ports/attempt-events.ts';
 import type { RunPorts } from '../ports/run-ports.ts';
 

@@ -1,10 +1,10 @@
 // Stops a run's tasks whose results nobody needs any more: removes their messages from the outbox or the queue if no
 // worker has claimed them, and revokes the others. All of it is best effort.
 import { errorText } from '#core/base/error-text.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { messageIdOf, taskIdOf } from '#core/workflow/publish/message.ts';
-import { isInFlight, readSlot, slotBytes, slotStateAt } from '#core/workflow/state/slots.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { messageIdOf, taskIdOf } from '#core/runs/workflow/publish/message.ts';
+import { isInFlight, readSlot, slotBytes, slotStateAt } from '#core/runs/workflow/state/slots.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { outboxMessageOf } from '../run/outbox.ts';
 import { byQueue, type Outstanding } from '../run/outstanding.ts';

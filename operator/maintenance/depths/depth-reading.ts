@@ -1,9 +1,9 @@
 // A snapshot of one connection's queues and workers (waiting, in-flight and dead messages, tasks that the operator
 // holds back, and worker leases), and functions that diff two snapshots, so that only the affected TaskQueues and
 // WorkerPools are reconciled.
-import type { StoredEjection } from '#core/attempts/ejection.ts';
-import { isNextSoon } from '#core/scaling/starting-soon.ts';
-import type { QueueOutage } from '#core/why/queues/unavailable-queue.ts';
+import type { StoredEjection } from '#core/tasks/attempts/ejection.ts';
+import { isNextSoon } from '#core/pools/scaling/starting-soon.ts';
+import type { QueueOutage } from '#core/reports/why/queues/unavailable-queue.ts';
 import type {
   UnknownTaskReport,
   KeyQueuesDepth,

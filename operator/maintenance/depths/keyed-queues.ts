@@ -1,8 +1,8 @@
 // Derives facts about keyed queues (TaskQueues with `perKey` or `unique`) from a reading of queue depths, such as how
 // many of their messages a worker could start now. Autoscaling and backpressure use these instead of the raw depth.
-import type { KeyRules } from '#core/traffic/key-rules.ts';
-import { parseTrafficRules } from '#core/traffic/traffic-rules.ts';
-import type { KeyedQueueLoad } from '#core/workflow/decide/backpressure.ts';
+import type { KeyRules } from '#core/queues/traffic/key-rules.ts';
+import { parseTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
+import type { KeyedQueueLoad } from '#core/runs/workflow/decide/backpressure.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import type { DepthReading } from './depth-reading.ts';
 

@@ -1,7 +1,7 @@
 // Computes how many tasks the live workers of each queue can run concurrently. The engine sizes a queue's backpressure
 // limit from this number.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { knownBatchSizeOf } from '#core/scaling/batch-size.ts';
+import { knownBatchSizeOf } from '#core/pools/scaling/batch-size.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';

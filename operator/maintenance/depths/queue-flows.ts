@@ -8,7 +8,7 @@ import {
   takenRateOf,
   oldestWaitingSince,
   type QueueFlow,
-} from '#core/traffic/queue-flow.ts';
+} from '#core/queues/traffic/queue-flow.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { Depths } from './depths.ts';
 import type { DepthReading } from './depth-reading.ts';

@@ -1,8 +1,8 @@
 // Finishes a drop, in which a user removes waiting messages from a queue. It stores a REVOKED result for each dropped
 // task and reports it to the task's chord, so that no client or chord waits forever.
 import { randomUUID } from 'node:crypto';
-import { isLinked, type JobRecord } from '#core/attempts/jobs/job-records.ts';
-import { recordOfMessage } from '#core/attempts/jobs/message-links.ts';
+import { isLinked, type JobRecord } from '#core/tasks/attempts/jobs/job-records.ts';
+import { recordOfMessage } from '#core/tasks/attempts/jobs/message-links.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { celeryPriority } from '#core/celery/celery-priority.ts';
 import { decodeTaskMessage, type Inflate } from '#core/celery/decode-task-message.ts';
@@ -11,9 +11,9 @@ import { celeryException, encodeException } from '#core/celery/results/exception
 import { isoOf } from '#core/base/iso-date.ts';
 import { encodeResultMeta, type ResultMeta } from '#core/celery/results/result-meta.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { ChordPart, TaskEffects } from '#core/execution/settle.ts';
-import type { SettleContext } from '#core/execution/settle-context.ts';
-import { settleDrop, withCarriedErrbacks } from '#core/execution/settle-drop.ts';
+import type { ChordPart, TaskEffects } from '#core/tasks/execution/settle.ts';
+import type { SettleContext } from '#core/tasks/execution/settle-context.ts';
+import { settleDrop, withCarriedErrbacks } from '#core/tasks/execution/settle-drop.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { messageId, messageStepId } from '#io/brokers/message-text.ts';

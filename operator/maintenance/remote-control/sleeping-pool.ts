@@ -2,9 +2,9 @@
 import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import { cancelledQueues, isPoolCommand, type PoolCommand } from '#core/celery/control/pool-command.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { faultCause } from '#core/why/pools/pool-blockers.ts';
-import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
-import { conditionOf } from '#core/why/why.ts';
+import { faultCause } from '#core/reports/why/pools/pool-blockers.ts';
+import { usesPreviousTemplate } from '#core/reports/why/pools/previous-template.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
 
 export function sleepingNodename({ metadata }: WorkerPool): string {
   return `celery@${metadata.name}.asleep`;

@@ -3,7 +3,7 @@
 // lacks, so a new, emptied or restored database gets what Redis still has.
 import { chunksOf } from '#core/base/chunks.ts';
 import { errorText } from '#core/base/error-text.ts';
-import { encodePastRunPart } from '#core/history/past-run.ts';
+import { encodePastRunPart } from '#core/runs/history/past-run.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import { costSettlesWithinMs } from '#io/cost/with-costs.ts';
 import { PostgresHistory, type ArchivedRunKey } from '#io/history/postgres/postgres-history.ts';

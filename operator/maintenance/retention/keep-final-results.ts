@@ -3,7 +3,7 @@
 // deleted while no operator ran.
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
-import { needsKeeping, selectResultsToKeep, type ResultSize } from '#core/workflow/retention/final-results.ts';
+import { needsKeeping, selectResultsToKeep, type ResultSize } from '#core/runs/workflow/retention/final-results.ts';
 import { nameOf } from '#io/kube/object.ts';
 import type { FinalResultStore, ResultOfRun } from '#io/runs/redis/retention/final-result-store.ts';
 import { showsResult } from '../../controllers/workflow/workflow-settings.ts';

@@ -1,7 +1,7 @@
 // Background job that replies to workers that received a task which they have not registered: may another worker of the
 // queue know it? This happens during a rollout, when new tasks arrive while old workers still run, and when pools with
 // different images share a queue.
-import { taskAvailabilityOf } from '#core/routing/task-availability.ts';
+import { taskAvailabilityOf } from '#core/queues/routing/task-availability.ts';
 import type { TaskLocationReply } from '#io/brokers/task-locations.ts';
 import type { UnknownTaskReport } from '#io/brokers/broker-depths.ts';
 import { workerGroupsOn } from '../../observed/workers/worker-groups.ts';

@@ -2,14 +2,14 @@
 // lost. The cause is shown for the tasks that died with the worker.
 import { findMainContainer } from '#core/resources/worker-pool/worker-labels.ts';
 import { truncateText } from '#core/base/truncate.ts';
-import type { ContainerEnd } from '#core/deaths/container-end.ts';
+import type { ContainerEnd } from '#core/pools/container-end.ts';
 import {
   exitCodeCause,
   signalCause,
   outOfMemoryCause,
   unexplainedKillCause,
   type DeathCause,
-} from '#core/deaths/death-cause.ts';
+} from '#core/pools/death-cause.ts';
 import { isNodeLost } from './lost-node.ts';
 import type { ContainerStatus, ObservedCondition, Pod, TerminatedState } from '../observed-objects.ts';
 import { isEndedPod, workerContainerOf } from '../workers/pod-facts.ts';

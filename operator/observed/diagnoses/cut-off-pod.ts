@@ -1,7 +1,7 @@
 // Finds a draining pod whose worker has lost Redis after an injected container, such as a mesh proxy, was told to stop.
-import { describeCutOff } from '#core/why/runs/unresponsive-worker.ts';
-import { reportCause } from '#core/why/status-causes.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import { describeCutOff } from '#core/reports/why/runs/unresponsive-worker.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 import type { Pod } from '../observed-objects.ts';
 import type { UnresponsiveWorker } from './unresponsive-worker.ts';
 

@@ -1,5 +1,5 @@
 // Collects `status.expiredTasks` of each WorkerPool, from attempts, queue depths and the steps that engines withdraw.
-import { hasExpired, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import { hasExpired, type EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
 import type { ExpiredTasksStatus } from '#core/resources/worker-pool/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import {
@@ -8,7 +8,7 @@ import {
   shownUntilMs,
   withExpired,
   type UnconsumedQueue,
-} from '#core/scaling/expired-tasks.ts';
+} from '#core/pools/scaling/expired-tasks.ts';
 import { keyOf } from '#io/kube/object.ts';
 
 /** What the first worker reports within this time has waited for its pod, and not behind other tasks. */

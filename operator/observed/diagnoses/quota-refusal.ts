@@ -1,6 +1,6 @@
 // Reads the error with which the API server refuses a pod because of a ResourceQuota.
 import { parseQuantity } from '#core/base/quantity.ts';
-import type { CauseReport } from '#core/why/why.ts';
+import type { CauseReport } from '#core/reports/why/why.ts';
 
 export function isQuotaFull(refusal: string | undefined): boolean {
   return refusal?.includes('exceeded quota') === true;

@@ -2,7 +2,7 @@
 // has fallen off the bus. Each rejected pod fails at once, and the scheduler sends its replacement to the same node.
 import { plainLine } from '#core/base/plain-text.ts';
 import { shorten } from '#core/base/truncate.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import type { PodRejection } from '../../conditions/pool-ready-facts.ts';
 import type { Pod } from '../observed-objects.ts';
 import { isLivePod } from '../workers/pod-facts.ts';

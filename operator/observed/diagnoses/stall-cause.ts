@@ -1,10 +1,10 @@
 // Diagnoses why no worker takes messages from a stalled queue, such as that it is paused, has no WorkerPool, or its
 // pool is stuck. The status of the TaskQueue and of its Workflows shows the cause.
-import { queueBlockersOf } from '#core/why/queues/queue-cause.ts';
-import { faultInConditions } from '#core/why/pools/pool-blockers.ts';
-import type { QueueCause } from '#core/why/runs/cause-in-status.ts';
-import { combineWhys } from '#core/why/combine-explanations.ts';
-import { type PoolFault, type ObservedPool } from '#core/why/why.ts';
+import { queueBlockersOf } from '#core/reports/why/queues/queue-cause.ts';
+import { faultInConditions } from '#core/reports/why/pools/pool-blockers.ts';
+import type { QueueCause } from '#core/reports/why/runs/cause-in-status.ts';
+import { combineWhys } from '#core/reports/why/combine-explanations.ts';
+import { type PoolFault, type ObservedPool } from '#core/reports/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { StalledQueue } from '../../maintenance/depths/stalled-queues.ts';
 import type { Reflectors } from '../reflectors.ts';

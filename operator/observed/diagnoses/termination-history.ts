@@ -1,6 +1,6 @@
 // Keeps a bounded history of how worker containers have terminated. A pod's status shows only its last two
 // terminations, and only while the pod exists.
-import type { ContainerEnd } from '#core/deaths/container-end.ts';
+import type { ContainerEnd } from '#core/pools/container-end.ts';
 import { containerEndsOf, isFinalPodVersion } from './container-terminations.ts';
 import type { Pod } from '../observed-objects.ts';
 import type { Reflectors } from '../reflectors.ts';

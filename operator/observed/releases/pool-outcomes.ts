@@ -1,8 +1,8 @@
 // Passes the outcomes of tasks from the aggregator of attempt events to the controller of the pool that ran them.
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import type { ReleaseTally, TaskProfile } from '#core/attempts/aggregate/task-profile.ts';
-import type { StoredCounts } from '#core/release-health/release-history.ts';
-import { outcomesOf, type TaskOutcome } from '#core/release-health/task-outcome.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import type { ReleaseTally, TaskProfile } from '#core/tasks/attempts/aggregate/task-profile.ts';
+import type { StoredCounts } from '#core/pools/releases/release-history.ts';
+import { outcomesOf, type TaskOutcome } from '#core/pools/releases/task-outcome.ts';
 
 export interface TaskOutcomes {
   readonly outcomes: readonly TaskOutcome[];

@@ -1,12 +1,12 @@
 // Summarizes a WorkerPool, its Deployment and its pods for the runs that wait for its release.
-import { releasesBefore } from '#core/release-health/release-history.ts';
-import { deletedRelease, type PoolReleases } from '#core/releases/older-pods.ts';
+import { releasesBefore } from '#core/pools/releases/release-history.ts';
+import { deletedRelease, type PoolReleases } from '#core/pools/releases/older-pods.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import type { TemplateStatus } from '#core/resources/worker-pool/template-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { maxRestartLength } from '#core/resources/worker-pool/workload-ref.ts';
-import { usesPreviousTemplate } from '#core/why/pools/previous-template.ts';
-import { conditionOf } from '#core/why/why.ts';
+import { usesPreviousTemplate } from '#core/reports/why/pools/previous-template.ts';
+import { conditionOf } from '#core/reports/why/why.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { launcherReasons } from '../../conditions/unusable-image.ts';
 import { appliedReleaseOf } from '../../desired/keep-template.ts';

@@ -1,7 +1,7 @@
 // Identifies the code and configuration with which the pools of a TaskQueue run its tasks. The result cache uses an entry
 // only while they are those that computed it.
-import { podNameOf } from '#core/attempts/event-batch.ts';
-import type { KnownRelease } from '#core/cache/entry-release.ts';
+import { podNameOf } from '#core/tasks/attempts/event-batch.ts';
+import type { KnownRelease } from '#core/tasks/cache/entry-release.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { digestOf } from '../../desired/digest.ts';

@@ -1,6 +1,6 @@
 // Finds out what is known about the GPUs of a pod: from its worker's lease, from the termination message of a worker that
 // refused to start, and from what the device plugin reports in the pod's status (by default from Kubernetes 1.36).
-import { isGpuFault, parseGpuRefusal, type GpuReport } from '#core/gpus/gpu-report.ts';
+import { isGpuFault, parseGpuRefusal, type GpuReport } from '#core/pools/gpu-report.ts';
 import type { WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import type { Pod } from '../observed-objects.ts';

@@ -9,8 +9,8 @@ import {
   workSince,
   type WorkDone,
   type WorkReport,
-} from '#core/scaling/task-time.ts';
-import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
+} from '#core/pools/scaling/task-time.ts';
+import { noTelemetry, type Telemetry } from '#core/reports/telemetry/telemetry.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
 import { connectionKeyOf } from '../../connections/connection-state.ts';

@@ -1,7 +1,7 @@
 // Groups the workers of a queue by pod template, since pods of one template have the same tasks. When a worker does not
 // know a task, the operator compares these groups to decide whether another one may know it.
 import { findMainContainer } from '#core/resources/worker-pool/worker-labels.ts';
-import { type WorkerGroup, mayKnowTask } from '#core/routing/task-availability.ts';
+import { type WorkerGroup, mayKnowTask } from '#core/queues/routing/task-availability.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { UnknownTaskReport } from '#io/brokers/broker-depths.ts';

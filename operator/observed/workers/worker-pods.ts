@@ -1,6 +1,6 @@
 // Combines a pool's pods with what Redis says about their workers: how many tasks each holds, and whether it is
 // cordoned (takes no more tasks). Scale-in uses this to remove only idle pods.
-import type { CordonablePod } from '#core/scaling/scale-in.ts';
+import type { CordonablePod } from '#core/pools/scaling/scale-in.ts';
 import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
 import type { Pod } from '../observed-objects.ts';
 import { isLivePod, podFactsOf } from './pod-facts.ts';

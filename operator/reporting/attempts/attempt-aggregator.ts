@@ -1,11 +1,11 @@
 // The leader's job that reads the attempt record, the Redis list to which workers write an event when a task starts or
 // ends, and aggregates it into task statistics, failure groups and costs. It also detects workers that have stopped
 // reporting.
-import { judgeLiveness, type LivenessVerdict } from '#core/attempts/aggregate/unresponsive-worker.ts';
-import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { podNameOf, type AttemptEventBatch } from '#core/attempts/event-batch.ts';
-import { isFailure } from '#core/release-health/task-outcome.ts';
+import { judgeLiveness, type LivenessVerdict } from '#core/tasks/attempts/aggregate/unresponsive-worker.ts';
+import type { TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { podNameOf, type AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
+import { isFailure } from '#core/pools/releases/task-outcome.ts';
 import type { NamespaceAggregationContext } from '#io/attempts/aggregate-namespace.ts';
 import { runAggregationPass, type AggregationPassContext } from '#io/attempts/aggregation-pass.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';

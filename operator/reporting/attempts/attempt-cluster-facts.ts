@@ -1,10 +1,10 @@
 // Gives the aggregator of attempt events (workers' reports of task starts and ends) the cluster facts that events lack:
 // the pool and image of a pod, why its worker died, whether its lease says that it is busy, and how long a task waited
 // in its queue. Reads only the operator's caches.
-import type { ClusterFacts } from '#core/attempts/aggregate/track-worker.ts';
-import { QueueWaitEstimator } from '#core/attempts/aggregate/queue-wait-estimator.ts';
-import { containerEndAt } from '#core/deaths/container-end.ts';
-import type { DeathCause } from '#core/deaths/death-cause.ts';
+import type { ClusterFacts } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import { QueueWaitEstimator } from '#core/tasks/attempts/aggregate/queue-wait-estimator.ts';
+import { containerEndAt } from '#core/pools/container-end.ts';
+import type { DeathCause } from '#core/pools/death-cause.ts';
 import { findMainContainer, poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { connectionKeyOf, type OpenConnection } from '../../connections/connection-state.ts';

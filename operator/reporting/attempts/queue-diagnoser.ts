@@ -1,7 +1,7 @@
 // Gathers the evidence on the TaskQueues of one namespace for `diagnoseQueue`: recent and running attempts, queue
 // depths, and the past of the tasks in question. The aggregator of attempt events calls it every few seconds. While no
 // task waits or runs long, it sends no command to Redis.
-import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
+import type { TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { isAttached } from '#core/resources/worker-pool/celery-worker.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -11,11 +11,11 @@ import {
   withReading,
   type BacklogReading,
   type BacklogTrend,
-} from '#core/why/backlog/backlog-trend.ts';
-import { diagnoseQueue, minBurst, minOverdueMs } from '#core/why/backlog/diagnose-queue.ts';
-import type { QueueEvidence, RunningTask } from '#core/why/backlog/diagnose-queue.ts';
-import { publishDiagnoses, type PublishedDiagnoses } from '#core/why/backlog/diagnoses-in-status.ts';
-import { RecentAttempts } from '#core/why/backlog/recent-attempts.ts';
+} from '#core/reports/why/backlog/backlog-trend.ts';
+import { diagnoseQueue, minBurst, minOverdueMs } from '#core/reports/why/backlog/diagnose-queue.ts';
+import type { QueueEvidence, RunningTask } from '#core/reports/why/backlog/diagnose-queue.ts';
+import { publishDiagnoses, type PublishedDiagnoses } from '#core/reports/why/backlog/diagnoses-in-status.ts';
+import { RecentAttempts } from '#core/reports/why/backlog/recent-attempts.ts';
 import type { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { TaskHistoryReader } from '#io/attempts/task-history-reader.ts';
 import type { OpenConnection } from '../../connections/connection-state.ts';

@@ -1,9 +1,9 @@
 // Adds cost accounting to the aggregation of attempt events (workers' reports of task starts and ends). It supplies
 // each cycle of that with the pods and runs that the operator knows, schedules the charging of idle pods, and passes
 // the confirmed costs on to status and metrics.
-import type { ObservedPod } from '#core/cost/charge-idle.ts';
-import { costLimits } from '#core/cost/cost-limits.ts';
-import type { Telemetry } from '#core/telemetry/telemetry.ts';
+import type { ObservedPod } from '#core/reports/cost/charge-idle.ts';
+import { costLimits } from '#core/reports/cost/cost-limits.ts';
+import type { Telemetry } from '#core/reports/telemetry/telemetry.ts';
 import type { AggregationPassResult } from '#io/attempts/aggregation-pass.ts';
 import type { CostContext, AggregatedCost } from '#io/cost/aggregate-cost.ts';
 import type { CostStore } from '#io/cost/cost-store.ts';

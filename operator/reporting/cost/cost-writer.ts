@@ -3,8 +3,8 @@
 import { defined } from '#core/base/defined.ts';
 import type { Log } from '#core/base/log.ts';
 import { isSameJson } from '#core/base/same-json.ts';
-import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/cost/run-cost.ts';
-import { mergeImages, mixedPoolsOf, storedImages } from '#core/releases/run-images.ts';
+import { isCostWorthShowing, mayShowCost, showRunCost, type RunCost } from '#core/reports/cost/run-cost.ts';
+import { mergeImages, mixedPoolsOf, storedImages } from '#core/pools/releases/run-images.ts';
 import type { StatusCost } from '#core/resources/workflow/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';

@@ -1,6 +1,6 @@
 // Tracks for which steps of runs each pool holds pods that `startAhead` has started early. Cost accounting charges the
 // idle time of such a pod to that run.
-import type { PodHold } from '#core/cost/pod-account.ts';
+import type { PodHold } from '#core/reports/cost/pod-account.ts';
 
 type HeldFor = Omit<PodHold, 'sinceMs'>;
 

@@ -1,7 +1,7 @@
 // Tracks when each worker pod was scheduled on a node and when it ended, from the operator's watch of pods. Cost
 // accounting charges the worker slots and GPUs of a pod for that period.
-import { costLimits } from '#core/cost/cost-limits.ts';
-import type { PodSize } from '#core/cost/pod-account.ts';
+import { costLimits } from '#core/reports/cost/cost-limits.ts';
+import type { PodSize } from '#core/reports/cost/pod-account.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
 import { nameOf } from '#io/kube/object.ts';

@@ -1,6 +1,6 @@
 // The operator's in-memory view of what each run has cost, by run id. It adds the cost to status writes that happen
 // anyway, and tracks the Workflows whose `status.cost` is outdated, for `cost-writer.ts` to update.
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import {
   isCostWorthShowing,
   mayShowCost,
@@ -8,9 +8,9 @@ import {
   runCostFromStatus,
   showRunCost,
   type RunCost,
-} from '#core/cost/run-cost.ts';
-import { shapeOf } from '#core/history/run-shape.ts';
-import { mixedPoolsOf } from '#core/releases/run-images.ts';
+} from '#core/reports/cost/run-cost.ts';
+import { shapeOf } from '#core/runs/history/run-shape.ts';
+import { mixedPoolsOf } from '#core/pools/releases/run-images.ts';
 import type { CostReport, StatusCost } from '#core/resources/workflow/cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { knownStatusOf, type CachedWorkflow, type KeptStatus } from '#core/resources/trimmed.ts';

@@ -1,6 +1,6 @@
 // Passes the GPU samples that cost accounting has read to the WorkerPool controller, which shows them in status.
-import type { Charges } from '#core/cost/charges.ts';
-import { addGpuUse, type GpuUse } from '#core/gpus/gpu-use.ts';
+import type { Charges } from '#core/reports/cost/charges.ts';
+import { addGpuUse, type GpuUse } from '#core/pools/gpu-use.ts';
 
 /** Has one sum for each pool that has samples which its controller has not taken yet. */
 export class UnreadGpuUse {

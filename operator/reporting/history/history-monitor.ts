@@ -4,9 +4,9 @@ import { defined } from '#core/base/defined.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { Log } from '#core/base/log.ts';
 import { truncateText } from '#core/base/truncate.ts';
-import { lostRunsKeptDays, type HistoryHealth } from '#core/history/history-health.ts';
-import type { SetGauge } from '#core/telemetry/cluster-gauges.ts';
-import type { Telemetry } from '#core/telemetry/telemetry.ts';
+import { lostRunsKeptDays, type HistoryHealth } from '#core/runs/history/history-health.ts';
+import type { SetGauge } from '#core/reports/telemetry/cluster-gauges.ts';
+import type { Telemetry } from '#core/reports/telemetry/telemetry.ts';
 
 /** What one pass of the job `copyPastRuns` found in a namespace. */
 export interface ArchiveReading {

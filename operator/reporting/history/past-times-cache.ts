@@ -1,7 +1,7 @@
 // An in-memory cache of how long earlier runs took, from which the end of each live run is estimated. Runs with the
 // same steps share one reference-counted entry, because ten thousand copies would take a tenth of the operator's
 // memory.
-import type { PastTimes } from '#core/history/expected-end.ts';
+import type { PastTimes } from '#core/runs/history/expected-end.ts';
 
 interface TrackedRun {
   readonly shape: string;

@@ -3,26 +3,26 @@
 import { createHash } from 'node:crypto';
 import { fieldsOf } from '#core/base/json-fields.ts';
 import type { Timers } from '#core/base/timers.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import {
   comparablePastTimes,
   expectedSeconds,
   pastTimesOf,
   lastMilestoneOf,
   type PastTimes,
-} from '#core/history/expected-end.ts';
-import { pastDetails, pastSummary, pastValues, type RunFacts } from '#core/history/past-run.ts';
-import { shapeOf } from '#core/history/run-shape.ts';
-import { stepTimesOf } from '#core/history/step-times.ts';
+} from '#core/runs/history/expected-end.ts';
+import { pastDetails, pastSummary, pastValues, type RunFacts } from '#core/runs/history/past-run.ts';
+import { shapeOf } from '#core/runs/history/run-shape.ts';
+import { stepTimesOf } from '#core/runs/history/step-times.ts';
 import { isStoredCanvasRun } from '#core/resources/sent-canvases/stored-canvas-run.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Parameter } from '#core/resources/templates/parameters.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { isTrimmed, type CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import type { RunIdentity } from '#core/workflow/publish/message.ts';
-import { tickMs } from '#core/workflow/state/slots.ts';
-import { TaskTimes } from '#core/workflow/status/task-times.ts';
+import type { RunIdentity } from '#core/runs/workflow/publish/message.ts';
+import { tickMs } from '#core/runs/workflow/state/slots.ts';
+import { TaskTimes } from '#core/runs/workflow/status/task-times.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type {
   addPastRuns,
@@ -43,7 +43,7 @@ import { reportOf } from '../../engine/driver/run-report.ts';
 import { HistoryMonitor, type HistoryMonitorDeps } from './history-monitor.ts';
 import { PastTimesCache } from './past-times-cache.ts';
 import { UnwrittenRuns } from './unwritten-runs.ts';
-import { clusterStartOf } from '#core/workflow/state/run-state.ts';
+import { clusterStartOf } from '#core/runs/workflow/state/run-state.ts';
 
 export interface RunHistoryOptions extends HistoryMonitorDeps {
   readonly client: KubeClient;

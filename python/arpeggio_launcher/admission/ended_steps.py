@@ -1,6 +1,6 @@
 """Recognizes a redelivered step that has ended, or whose run has. A first delivery needs no call to Redis.
 
-`core/execution/redelivered-step.ts` has the same rule.
+`core/tasks/execution/redelivered-step.ts` has the same rule.
 """
 
 from __future__ import annotations

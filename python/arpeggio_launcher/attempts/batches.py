@@ -1,6 +1,7 @@
 """Packs a worker's attempt events (task started, task ended) into the batches that `record.py` writes to Redis.
 
-Periodically a batch also has a snapshot of all running attempts. The format is that of `core/attempts/event-batch.ts`.
+Periodically a batch also has a snapshot of all running attempts. The format is that of
+`core/tasks/attempts/event-batch.ts`.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """Reads a task's place in a native canvas from its message, so that the data API can show the whole job.
 
-It takes only task names and ids, never arguments. The format is that of `core/attempts/jobs/canvas-links.ts`, and
-`core/attempts/jobs/message-links.ts` reads messages that no worker has taken yet in the same way.
+It takes only task names and ids, never arguments. The format is that of `core/tasks/attempts/jobs/canvas-links.ts`, and
+`core/tasks/attempts/jobs/message-links.ts` reads messages that no worker has taken yet in the same way.
 """
 
 from __future__ import annotations

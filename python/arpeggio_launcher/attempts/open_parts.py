@@ -1,8 +1,8 @@
 """Tracks in Redis the unfinished tasks (parts) of a canvas with which a Workflow step has replaced
 itself (`self.replace`).
 
-The operator uses this to detect a lost task (`core/attempts/open-parts.ts`). A part is open from before its message is
-sent until a worker of a pool has ended it.
+The operator uses this to detect a lost task (`core/tasks/attempts/open-parts.ts`). A part is open from before its
+message is sent until a worker of a pool has ended it.
 """
 
 from __future__ import annotations

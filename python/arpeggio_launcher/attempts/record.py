@@ -99,7 +99,7 @@ class Record:
         self.write()
 
     def mark_early_ack(self, attempt: Attempt) -> None:
-        """Stores the marker of `core/workflow/state/runs-once.ts` at once. It outlasts this worker, unlike `Begun`."""
+        """Stores the marker of `core/runs/workflow/state/runs-once.ts` now. Unlike `Begun`, it outlasts a worker."""
         attempt.is_marked_early = True
         try:
             self._client.set(self._marker_key(attempt), shared.EARLY_ACK_MARKER, px=shared.EVENT_TTL_MS['Replaced'])

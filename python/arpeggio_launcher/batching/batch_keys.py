@@ -1,6 +1,6 @@
 """Decides which calls of a `BatchTask` may share a batch.
 
-Headers are compared as for the cache (`core/traffic/ignored-headers.ts`).
+Headers are compared as for the cache (`core/queues/traffic/ignored-headers.ts`).
 """
 
 from __future__ import annotations

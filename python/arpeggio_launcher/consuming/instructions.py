@@ -12,7 +12,7 @@ import time
 
 class Instructions:
     def __init__(self) -> None:
-        # By queue, its pause, limits and weight (`encodeTrafficRules` in `core/traffic/traffic-rules.ts`).
+        # By queue, its pause, limits and weight (`encodeTrafficRules` in `core/queues/traffic/traffic-rules.ts`).
         self.queue_rules: dict[str, bytes] = {}
         # Whether messages of cancelled tasks may still wait in a queue.
         self.has_withdrawn = False

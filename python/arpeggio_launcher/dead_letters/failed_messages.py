@@ -1,7 +1,8 @@
 """Writes the message of a failed task to the dead letters, if its TaskQueue has `keepFailed` or the task is unknown.
 
 Each failure is first offered to `failed-calls.lua`, which keeps it if the pod's release is failing or may be.
-The dead letter is written before the message is acknowledged. `core/execution/failed-dead-letter.ts` has the same rule.
+The dead letter is written before the message is acknowledged. `core/tasks/execution/failed-dead-letter.ts` has the same
+rule.
 """
 
 from __future__ import annotations

@@ -32,7 +32,7 @@ def encode_dead_letter(reason: str, why: str, text: str, request: Request | None
 
 
 def _has_errbacks(request: Request) -> bool:
-    """As `hasErrbacks` in `core/execution/failed-dead-letter.ts`."""
+    """As `hasErrbacks` in `core/tasks/execution/failed-dead-letter.ts`."""
     context = request._context
     chords = [context.chord, *(step.get('options', {}).get('chord') for step in context.chain or [])]
     return bool(context.errbacks) or '"link_error"' in json.dumps(chords, default=repr, skipkeys=True)

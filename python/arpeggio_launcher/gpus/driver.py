@@ -27,7 +27,7 @@ READINGS_PER_PROCESS = 30
 
 
 def check_cuda(python_path: list[str]) -> Iterator[dict[str, Any]]:
-    """Yields one `GpuReport` (`core/gpus/gpu-report.ts`)."""
+    """Yields one `GpuReport` (`core/pools/gpu-report.ts`)."""
     try:
         cuda = ctypes.CDLL('libcuda.so.1')
     except OSError as error:

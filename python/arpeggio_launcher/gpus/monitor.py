@@ -1,7 +1,7 @@
 """A process beside the worker that checks the pod's GPUs, and then samples them until one is lost.
 
 It calls the driver only in children, under a time limit. It sends the worker lines of JSON, each with a `report`
-(`GpuReport` of `core/gpus/gpu-report.ts`) and possibly a `reading`. Like the hang guard, it is forked before Celery is
+(`GpuReport` of `core/pools/gpu-report.ts`) and possibly a `reading`. Like the hang guard, it is forked before Celery is
 imported, so it is small and unaffected by gevent, and the check runs while the worker starts.
 """
 

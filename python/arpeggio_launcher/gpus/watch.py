@@ -1,5 +1,5 @@
 """The worker's side of `monitor.py`: waits for the check, reports it in the lease, and stops taking tasks if a required
-GPU is lost. It also turns readings into samples of the running tasks (`GpuSample` of `core/gpus/gpu-use.ts`).
+GPU is lost. It also turns readings into samples of the running tasks (`GpuSample` of `core/pools/gpu-use.ts`).
 """
 
 from __future__ import annotations

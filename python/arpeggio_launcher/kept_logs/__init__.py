@@ -1,1 +1,1 @@
-"""Stores the tail of each task attempt's output in Redis, so that it outlives the pod (`core/logs/stored-log.ts`)."""
+"""Stores the tail of each attempt's output in Redis, so that it outlives the pod (`core/tasks/logs/stored-log.ts`)."""

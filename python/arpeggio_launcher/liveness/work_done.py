@@ -17,7 +17,8 @@ class WorkDone:
     def __init__(self) -> None:
         self._ended = 0
         self._seconds = 0.0
-        # The rest of their batch's time, for the calls of a `BatchTask`: `sharedMs` in `core/scaling/task-time.ts`.
+        # The rest of their batch's time, for the calls of a `BatchTask`: `sharedMs` in
+        # `core/pools/scaling/task-time.ts`.
         self._shared_seconds = 0.0
 
     def count_end(self, request: Request) -> None:

@@ -28,7 +28,7 @@ class Child:
 
 
 def add_children(task: Task) -> None:
-    """For a task that has returned. Callbacks come first, as in Celery (`core/workflow/publish/children.ts`)."""
+    """For a task that has returned. Callbacks come first, as in Celery (`core/runs/workflow/publish/children.ts`)."""
     follows = task.request.get(FOLLOWS_HEADER) or {}
     for name in ('callbacks', 'chain'):
         text = follows.get(f'children_by_{name}')

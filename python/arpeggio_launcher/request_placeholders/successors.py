@@ -75,7 +75,7 @@ def follows_of(request: Context) -> dict[str, Any]:
 
 
 def _follows_header(chain: list[Any], callbacks: list[Any], chord: Any) -> dict[str, Any]:
-    """The header that `core/workflow/publish/follows-header.ts` would have written."""
+    """The header that `core/runs/workflow/publish/follows-header.ts` would have written."""
     follows: dict[str, Any] = {'chord': True} if chord else {}
     if chain:
         # Celery keeps a chain in reverse.

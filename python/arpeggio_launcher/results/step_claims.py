@@ -1,7 +1,7 @@
 """Claims the end of a step of a worker-driven run in Redis. Only a worker whose claim succeeds sends the next steps.
 
 A worker-driven run is a small canvas whose workers send each next step, as in Celery. The claim fails for a duplicate
-execution, and after the operator has taken the run over (`core/worker-driven-runs/step-claim.ts`).
+execution, and after the operator has taken the run over (`core/runs/worker-driven/step-claim.ts`).
 `worker_driven_runs/step_endings.py` calls this.
 """
 

@@ -70,7 +70,7 @@ class StartupHooks:
         return max(0, self._pod.slots - len(loads)) if loads else self._pod.slots
 
     def report(self) -> dict[str, Any]:
-        """The fields of the lease: see `StartupReport` in `core/execution/startup-report.ts`."""
+        """The fields of the lease: see `StartupReport` in `core/tasks/execution/startup-report.ts`."""
         blocked_since = self.blocked_since
         times = [blocked_since] * self._pod.slots if blocked_since else [x.since for x in self.processes.slow_loads()]
         error = self._error or max(list(self.processes.errors.values()), default='')

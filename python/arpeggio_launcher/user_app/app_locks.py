@@ -19,7 +19,7 @@ KEY_METHODS = {('celery_once', 'QueueOnce'): 'get_key', ('celery_singleton', 'Si
 
 
 def lock_of(task: Task) -> dict[str, Any] | None:
-    """The fields of `TaskLock` in `core/from-celery/app/lock-to-unique.ts`."""
+    """The fields of `TaskLock` in `core/runs/from-celery/app/lock-to-unique.ts`."""
     for base in type(task).__mro__:
         package = str(base.__module__).split('.')[0]
         method = KEY_METHODS.get((package, base.__name__))

@@ -29,7 +29,7 @@ class AppRoutes:
         self._router = app.amqp.Router(self.queues)
         self._listed = list(self.queues) if app.conf.task_queues else []
         self.default_queue: str = app.conf.task_default_queue
-        # By the name of the task: the fields of `ReportedRoute` in `core/from-celery/app/declared-options.ts`.
+        # By the name of the task: the fields of `ReportedRoute` in `core/runs/from-celery/app/declared-options.ts`.
         self.tasks: dict[str, dict[str, Any]]
         tasks = {name: task for name, task in sorted(app.tasks.items()) if not name.startswith('celery.')}
         routes: dict[str, dict[str, Any]] = {}

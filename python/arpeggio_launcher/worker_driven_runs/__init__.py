@@ -1,3 +1,3 @@
 """Continues worker-driven runs: small canvases whose workers send each next step, as in Celery
-(`core/worker-driven-runs/`).
+(`core/runs/worker-driven/`).
 """

@@ -1,7 +1,7 @@
 import type { Redis } from 'ioredis';
 import { afterAll, describe, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
-import { parseDeadLetterEntry } from '#core/queue-contents/list-entry.ts';
+import { parseDeadLetterEntry } from '#core/queues/contents/list-entry.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openOperatorBroker, type OpenBroker } from '#io/brokers/open.ts';
 import type { BrokerTraits } from '#io/brokers/operator-broker.ts';

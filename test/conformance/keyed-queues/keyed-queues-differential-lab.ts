@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messagePriority } from '#io/brokers/message-text.ts';
 import { KeyedMemoryBroker } from '../../../tools/simulation/memory-keyed-queues/keyed-memory-broker.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { beforeEach, describe, expect, test } from 'vitest';
 import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
-import { markLength } from '#core/queue-contents/entry-name.ts';
+import { markLength } from '#core/queues/contents/entry-name.ts';
 import { pruneDeadLetters, resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { dropOldDeadLetters } from '#operator/maintenance/retention/drop-old-dead-letters.ts';

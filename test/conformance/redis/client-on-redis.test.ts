@@ -1,7 +1,7 @@
 import { chain, Client } from 'arpeggio/client';
 import type { Redis } from 'ioredis';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { sendersOfMessage } from '#operator/canvas-intake/read-canvas.ts';
 import { runWithOrigin, type TaskContext } from '#worker/tasks/context.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StoredLog } from '#core/logs/stored-log.ts';
+import type { StoredLog } from '#core/tasks/logs/stored-log.ts';
 import { ORPHANED_SECONDS } from '#io/brokers/broker-keys.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
 import { renewKeys } from '#io/redis/renew-keys.ts';

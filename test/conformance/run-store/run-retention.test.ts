@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
-import { rootIdOf } from '#core/workflow/publish/message.ts';
+import { rootIdOf } from '#core/runs/workflow/publish/message.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { RunRetention } from '#io/runs/redis/retention/run-retention.ts';
 import { RunKeys } from '#io/runs/run-keys.ts';

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { JsonText } from '#core/base/json-text.ts';
-import { slotStates, type Slot, type SlotState } from '#core/workflow/state/slots.ts';
+import { slotStates, type Slot, type SlotState } from '#core/runs/workflow/state/slots.ts';
 
 /** The plan: twelve steps, a map at 4 whose `each` has two steps, and one at 8 whose `each` is a task. */
 export const steps = 12;

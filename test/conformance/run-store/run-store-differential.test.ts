@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import type { AdvanceResponse, AdvanceRequest, StoredRun, Expansion } from '#core/workflow/state/advance.ts';
-import type { RestoreResponse } from '#core/workflow/recovery/restore.ts';
-import { slotBytes, withSlots } from '#core/workflow/state/slots.ts';
-import type { ExpandedMap, ExpandedMaps } from '#core/workflow/state/expanded-map.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun, Expansion } from '#core/runs/workflow/state/advance.ts';
+import type { RestoreResponse } from '#core/runs/workflow/recovery/restore.ts';
+import { slotBytes, withSlots } from '#core/runs/workflow/state/slots.ts';
+import type { ExpandedMap, ExpandedMaps } from '#core/runs/workflow/state/expanded-map.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { startRedis, type RunningRedis } from '../../support/redis.ts';
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { slotBytes } from '#core/workflow/state/slots.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { slotBytes } from '#core/runs/workflow/state/slots.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { beginRun, newUid, outbox, request, shard, succeeded } from '../../support/runs/run-requests.ts';
 import type { OpenRunStore } from '../../support/runs/run-stores.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { AdvanceRequest, SlotRecord } from '#core/workflow/state/advance.ts';
-import { readSlot, slotBytes, withSlots, type Slots } from '#core/workflow/state/slots.ts';
-import { owningMap, slotIndexWithin } from '#core/workflow/state/expanded-map.ts';
+import type { AdvanceRequest, SlotRecord } from '#core/runs/workflow/state/advance.ts';
+import { readSlot, slotBytes, withSlots, type Slots } from '#core/runs/workflow/state/slots.ts';
+import { owningMap, slotIndexWithin } from '#core/runs/workflow/state/expanded-map.ts';
 import { beginRun, json, newUid, push, request, slot, succeeded } from '../../support/runs/run-requests.ts';
 import type { OpenRunStore } from '../../support/runs/run-stores.ts';
 

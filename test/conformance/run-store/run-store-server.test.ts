@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { Redis } from 'ioredis';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import type { Publish } from '#core/workflow/state/advance.ts';
+import type { Publish } from '#core/runs/workflow/state/advance.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import type { RunKey } from '#io/runs/run-store.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { SignalWrite } from '#core/workflow/signals/store-signal.ts';
+import type { SignalWrite } from '#core/runs/workflow/signals/store-signal.ts';
 import { beginRun, json, push, request, slot, succeeded } from '../../support/runs/run-requests.ts';
 import type { OpenRunStore } from '../../support/runs/run-stores.ts';
 

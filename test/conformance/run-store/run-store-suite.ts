@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
-import type { AdvanceRequest } from '#core/workflow/state/advance.ts';
-import { readSlot } from '#core/workflow/state/slots.ts';
+import type { AdvanceRequest } from '#core/runs/workflow/state/advance.ts';
+import { readSlot } from '#core/runs/workflow/state/slots.ts';
 import { run48Candidates } from '#io/runs/run-keys.ts';
 import type { BeginResponse } from '#io/runs/run-store.ts';
 import {

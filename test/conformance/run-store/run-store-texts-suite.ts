@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
+import type { RetainedText } from '#core/runs/workflow/state/unfetched-texts.ts';
 import { beginRun, json, outbox, request, slot, succeeded } from '../../support/runs/run-requests.ts';
 import type { OpenRunStore } from '../../support/runs/run-stores.ts';
 

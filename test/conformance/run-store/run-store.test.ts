@@ -1,9 +1,9 @@
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { Destination } from '#core/workflow/state/destination.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
 import { deliverSignal } from '#io/runs/deliver-signal.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { endedRunTtlSeconds, RunKeys, unstartedSignalsTtlSeconds } from '#io/runs/run-keys.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { defaultCacheLimits, type CacheLimits, type NewEntry } from '#core/cache/cache-entry.ts';
+import { defaultCacheLimits, type CacheLimits, type NewEntry } from '#core/tasks/cache/cache-entry.ts';
 import { maxCacheReplyBytes, type CacheStore } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { cacheKeys } from '#io/cache/redis/cache-scripts.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PastSummary } from '#core/history/past-run.ts';
+import type { PastSummary } from '#core/runs/history/past-run.ts';
 import { latestFirst, type HistoryStore } from '#io/history/history-store.ts';
 import { addPastRuns, type HistoryLimits, type HistoryLocation } from '#io/history/redis/redis-history.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { withCharges } from '#core/cost/run-cost.ts';
-import type { PastSummary } from '#core/history/past-run.ts';
+import { withCharges } from '#core/reports/cost/run-cost.ts';
+import type { PastSummary } from '#core/runs/history/past-run.ts';
 import type { CostStore } from '#io/cost/cost-store.ts';
 import { pastRunsWithCosts } from '#io/cost/with-costs.ts';
 import {

@@ -1,8 +1,8 @@
 import { ReplyError } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { rangeOfRun, rangesOfStep } from '#core/logs/id-ranges.ts';
-import { logLimits, type StoredLog } from '#core/logs/stored-log.ts';
+import { rangeOfRun, rangesOfStep } from '#core/tasks/logs/id-ranges.ts';
+import { logLimits, type StoredLog } from '#core/tasks/logs/stored-log.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { describe, expect, test } from 'vitest';
-import { showTrend } from '#core/queue-contents/show-trend.ts';
+import { showTrend } from '#core/queues/contents/show-trend.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { poolMeasures, queueMeasures, type Sample } from '#core/trends/measures.ts';
-import { retainedMinutes, pageMinutes } from '#core/trends/trend-codec.ts';
+import { poolMeasures, queueMeasures, type Sample } from '#core/reports/trend-measures.ts';
+import { retainedMinutes, pageMinutes } from '#core/reports/trend-codec.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
 import { recordTrends } from '#operator/maintenance/record-trends.ts';
 import { ManualClock } from '../../support/fixtures/manual-clock.ts';

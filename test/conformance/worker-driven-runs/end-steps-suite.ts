@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 import { expect, onTestFinished, test } from 'vitest';
-import { encodedIdOf } from '#core/worker-driven-runs/run-record.ts';
+import { encodedIdOf } from '#core/runs/worker-driven/run-record.ts';
 import { endStepsLua } from '#io/brokers/lua-scripts.ts';
 import { RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
 import { RedisStepClaims } from '#io/worker-driven-runs/redis/redis-step-claims.ts';

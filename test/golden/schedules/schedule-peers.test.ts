@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { translateBeat } from '#core/from-celery/beat/translate-beat.ts';
+import { translateBeat } from '#core/runs/from-celery/beat/translate-beat.ts';
 import type { Timing } from '#core/resources/schedules/timing.ts';
-import { parseCronExpression } from '#core/schedules/cron-expression.ts';
-import { readTimetable, timesIn } from '#core/schedules/timetable.ts';
+import { parseCronExpression } from '#core/runs/schedules/cron-expression.ts';
+import { readTimetable, timesIn } from '#core/runs/schedules/timetable.ts';
 import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
 import { celeryPython, cronLibraries } from '../../support/celery/celery.ts';
 import { skipWithoutPythonFor } from '../../support/python/skip-without-python.ts';

@@ -1,7 +1,7 @@
 // `async def` tasks in real workers of each pool type. `celery-endings.test.ts` has the endings of the pool `asyncio`.
 import { describe, test, vi, type TestContext } from 'vitest';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { CeleryWorkflows } from '../../support/celery/celery-workflows.ts';
 import { forRelease, runPython, withGreenPools, withOldestGreenlet } from '../../support/celery/celery.ts';

@@ -1,12 +1,12 @@
 import { dirname } from 'node:path';
 import type { Redis } from 'ioredis';
 import { expect, vi } from 'vitest';
-import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import type { AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';

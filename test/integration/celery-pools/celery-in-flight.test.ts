@@ -9,7 +9,7 @@ import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { resendDeadLetter } from '#io/brokers/redis/dead-letters.ts';
 import { DeathCauses } from '#io/brokers/redis/in-flight/death-causes.ts';
 import { readEntries } from '#io/brokers/redis/waiting/list-contents.ts';
-import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
+import { messageFactsOf } from '#core/queues/contents/message-facts.ts';
 import { operatorBrokerOnRedis } from '#io/brokers/redis/redis-operator-broker.ts';
 import { requeueLostMessages } from '#operator/maintenance/workers/requeue-lost-messages.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';

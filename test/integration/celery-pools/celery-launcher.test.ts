@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { crashMessageOf } from '#core/why/pools/crash-message.ts';
+import { crashMessageOf } from '#core/reports/why/pools/crash-message.ts';
 import { packLauncher } from '#operator/desired/runtimes/launcher.ts';
 import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
 import {

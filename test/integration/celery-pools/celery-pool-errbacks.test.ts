@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import type { Element, TaskElement } from '#core/canvas/element.ts';
-import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import type { Element, TaskElement } from '#core/runs/canvas/element.ts';
+import { translateCanvas } from '#core/runs/from-celery/translate-canvas.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { withBroker } from '../../support/connection.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';

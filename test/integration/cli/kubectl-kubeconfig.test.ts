@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { controlPlaneBinary } from '../../../tools/cluster/binary.ts';
 import { makeCertificates } from '../../../tools/cluster/certificates.ts';
 import { tryCommand } from '../../../tools/cluster/command.ts';

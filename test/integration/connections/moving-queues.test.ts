@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parsePartitions } from '#core/partitions/partitions-codec.ts';
+import { parsePartitions } from '#core/resources/partitions-codec.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';

@@ -5,7 +5,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId, shardOf } from '#core/base/task-id.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { ignoredResultsHeader } from '#core/worker-driven-runs/step-claim.ts';
+import { ignoredResultsHeader } from '#core/runs/worker-driven/step-claim.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';
 import { readSlots, readTexts } from '#io/runs/redis/read-slots.ts';
 import type { RunningOperator } from '#operator/operator.ts';

@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, test, vi, type ExpectStatic } from 'vitest';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import { conditionOf, type ObservedPool, type ObservedQueue } from '#core/why/why.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import { conditionOf, type ObservedPool, type ObservedQueue } from '#core/reports/why/why.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { freePort } from '../../../tools/cluster/free-port.ts';

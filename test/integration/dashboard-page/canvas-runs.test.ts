@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
+import type { CanvasRun } from '#core/queues/contents/show-canvas-run.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { bundlePage } from '../../../scripts/page-bundle.ts';

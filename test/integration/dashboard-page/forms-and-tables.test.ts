@@ -1,9 +1,9 @@
 /** What a user types into a form reaches the task, and tables and figures can be read as what they are. */
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { withFailures } from '#core/attempts/aggregate/failure-groups.ts';
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { dayMs, dayOf } from '#core/cost/cost-limits.ts';
+import { withFailures } from '#core/tasks/attempts/aggregate/failure-groups.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { dayMs, dayOf } from '#core/reports/cost/cost-limits.ts';
 import type { RedisWrite } from '#io/attempts/attempt-event-reader.ts';
 import { aggregateCost } from '#io/cost/aggregate-cost.ts';
 import { CostStore } from '#io/cost/cost-store.ts';

@@ -4,7 +4,7 @@ import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { PastSummary } from '#core/history/past-run.ts';
+import type { PastSummary } from '#core/runs/history/past-run.ts';
 import type { PastStep } from '#core/resources/queue-contents/past-workflow.ts';
 import { addPastRuns } from '#io/history/redis/redis-history.ts';
 import type { RunningOperator } from '#operator/operator.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
-import type { TaskLog } from '#core/logs/task-log-object.ts';
+import type { TaskLog } from '#core/tasks/logs/task-log-object.ts';
 import { TaskLogStore } from '#io/logs/log-store.ts';
 import { resultsOf } from '../../support/redis/clients.ts';
 import { call, chain, canvasClientIn } from '../../support/runs/canvas-client.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Client } from 'pg';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { PastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import type { PastWorkflow } from '#core/queues/contents/show-past-workflow.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { startTestDataApi } from '../../support/data-api.ts';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { QueuedTask } from '#core/queue-contents/show-queued-task.ts';
+import type { QueuedTask } from '#core/queues/contents/show-queued-task.ts';
 import { RedisKeyQueues } from '#io/brokers/keyed-queues/redis-key-queues.ts';
 import { QueueLists } from '#io/brokers/redis/queue-lists.ts';
 import { contentsOnRedis } from '#io/brokers/redis/waiting/redis-contents.ts';

@@ -1,7 +1,7 @@
 // One worker of a row: its container, its queue and its workload. It also does the two jobs of the operator on which plain
 // tasks depend, so that the matrix needs no API server.
 import { join } from 'node:path';
-import type { RecordMeta } from '#core/worker-driven-runs/run-record.ts';
+import type { RecordMeta } from '#core/runs/worker-driven/run-record.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import { openAmqp, type AmqpTransport } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';

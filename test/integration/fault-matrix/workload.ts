@@ -8,8 +8,8 @@ import { emptyEmbed } from '#core/celery/embed.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
 import { keyHeader, type TaskMessageDraft } from '#core/celery/task-message.ts';
-import { encodedIdOf, type RecordMeta } from '#core/worker-driven-runs/run-record.ts';
-import { canvasHeader, preparedOption } from '#core/worker-driven-runs/step-claim.ts';
+import { encodedIdOf, type RecordMeta } from '#core/runs/worker-driven/run-record.ts';
+import { canvasHeader, preparedOption } from '#core/runs/worker-driven/step-claim.ts';
 import { newCanvasRunUid } from '#operator/canvas-runs/canvas-run-uid.ts';
 import type { TaskRecord } from './judge.ts';
 

@@ -1,7 +1,7 @@
 /** Makes a virtualenv for a test of `pip install`. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { runCommand } from '../../../tools/cluster/command.ts';
 
 /**

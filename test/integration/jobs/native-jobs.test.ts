@@ -1,6 +1,6 @@
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import type { CeleryJob } from '#core/attempts/jobs/show-job.ts';
+import type { CeleryJob } from '#core/tasks/attempts/jobs/show-job.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { forRelease, runPython, type CeleryRelease } from '../../support/celery/celery.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import type { AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
 import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';

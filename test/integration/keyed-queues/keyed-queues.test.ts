@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import type { ResourceKind } from '#core/resources/api-group.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
-import { flattenWhy } from '#core/why/combine-explanations.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { flattenWhy } from '#core/reports/why/combine-explanations.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { call } from '../../conformance/keyed-queues/keyed-queues-lab.ts';

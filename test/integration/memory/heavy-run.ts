@@ -2,7 +2,7 @@ import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import { decodeFailure } from '#core/workflow/state/failure.ts';
+import { decodeFailure } from '#core/runs/workflow/state/failure.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';
 import { RedisRunStore } from '#io/runs/redis/redis-run-store.ts';

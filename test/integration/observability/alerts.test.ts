@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { dump } from 'js-yaml';
 import { afterAll, expect, test } from 'vitest';
-import type { CauseName } from '#core/why/why.ts';
+import type { CauseName } from '#core/reports/why/why.ts';
 import { alertsFile, readAlerts, readBoardQueries } from '../../support/metric-queries.ts';
 
 /** Prometheus' own tool judges the alerts and the queries of the board. */

@@ -1,13 +1,18 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import type { TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
-import { attemptRetention, otherTasks, ringBytes, bucketStartOf } from '#core/attempts/aggregate/retention-limits.ts';
-import { judgeLiveness } from '#core/attempts/aggregate/unresponsive-worker.ts';
-import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
-import { recordWarnings } from '#core/attempts/show/record-warnings.ts';
+import { eventLimits, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import type { TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import {
+  attemptRetention,
+  otherTasks,
+  ringBytes,
+  bucketStartOf,
+} from '#core/tasks/attempts/aggregate/retention-limits.ts';
+import { judgeLiveness } from '#core/tasks/attempts/aggregate/unresponsive-worker.ts';
+import type { AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
+import { recordWarnings } from '#core/tasks/attempts/show/record-warnings.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { runCostFromStatus } from '#core/cost/run-cost.ts';
+import { runCostFromStatus } from '#core/reports/cost/run-cost.ts';
 import { AttemptEventWriter, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import { latestAttempts, searchTaskSamples, searchRing } from '#io/attempts/find-attempts.ts';
 import {

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { withClusterFlags } from '#cli/kubectl/suggested-commands.ts';
-import { flattenWhy } from '#core/why/combine-explanations.ts';
+import { flattenWhy } from '#core/reports/why/combine-explanations.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { tryCommand, type CommandOutcome } from '../../../tools/cluster/command.ts';
 import { readObject, untilCondition } from '../../support/kubernetes/conditions.ts';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { parsePartitions } from '#core/partitions/partitions-codec.ts';
-import { ownedBy } from '#core/partitions/partitions.ts';
+import { parsePartitions } from '#core/resources/partitions-codec.ts';
+import { ownedBy } from '#core/resources/partitions.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import type { RunningOperator } from '#operator/operator.ts';

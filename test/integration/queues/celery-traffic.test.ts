@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { inFullRun } from '../../support/vitest/full-run.ts';
-import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { withBroker } from '../../support/connection.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, expect, test } from 'vitest';
-import { showDeadLetter } from '#core/queue-contents/show-dead-letter.ts';
+import { showDeadLetter } from '#core/queues/contents/show-dead-letter.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { contentsOnRabbit } from '#io/brokers/rabbitmq/rabbit-contents.ts';

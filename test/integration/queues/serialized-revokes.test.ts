@@ -1,7 +1,7 @@
 /** Revokes that the operator cannot decode, sent while a pool has no pod. */
 import { expect, test } from 'vitest';
 import { MAX_BROADCAST_BYTES } from '#core/celery/control/stored-broadcast.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import { ControlStore } from '#io/brokers/control-store.ts';
 import { openControlLab } from '../../support/celery/control-lab.ts';
 import { withBroker } from '../../support/connection.ts';

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
 import { inFullRun, isFullRun } from '../../support/vitest/full-run.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
+import { messageFactsOf } from '#core/queues/contents/message-facts.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { republishPending } from '#io/brokers/rabbitmq/republish.ts';

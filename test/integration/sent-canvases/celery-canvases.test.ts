@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { runWorkflow } from '#cli/testing/run-workflow.ts';
 import { parseLosslessJson } from '#core/base/json-part.ts';
-import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
+import { translateCanvas } from '#core/runs/from-celery/translate-canvas.ts';
 import { runPython, type CeleryRelease } from '../../support/celery/celery.ts';
 import type { Canvas } from '../../support/celery-canvas/canvas.ts';
 import { differences } from '../../support/celery-canvas/difference.ts';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, test } from 'vitest';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { withBroker } from '../../support/connection.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
+import type { DirectRule } from '#core/runs/worker-driven/direct-rule.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { releasedLauncher } from '../../released/released-launcher.ts';

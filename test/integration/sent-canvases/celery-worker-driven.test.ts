@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { inFlightKeyPrefix } from '#core/connection/amqp-broker.ts';
-import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
+import type { DirectRule } from '#core/runs/worker-driven/direct-rule.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { plainConnection, withBroker } from '../../support/connection.ts';

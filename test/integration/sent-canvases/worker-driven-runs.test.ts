@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { ignoredResultsHeader } from '#core/worker-driven-runs/step-claim.ts';
+import { ignoredResultsHeader } from '#core/runs/worker-driven/step-claim.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import type { RunningOperator } from '#operator/operator.ts';

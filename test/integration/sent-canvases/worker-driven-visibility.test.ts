@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, test } from 'vitest';
-import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
+import type { CanvasRun } from '#core/queues/contents/show-canvas-run.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';

@@ -1,5 +1,5 @@
 import { afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import type { AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';

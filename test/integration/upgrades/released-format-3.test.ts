@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { decodeOpenParts, openPartsKey } from '#core/attempts/open-parts.ts';
+import { decodeOpenParts, openPartsKey } from '#core/tasks/attempts/open-parts.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,7 +1,7 @@
 /** This operator and this worker take over all that format 7 added. `test/released/format-7-stages.ts` describes it. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { decodeCheckpoint } from '#core/scaling/adaptive/checkpoint.ts';
+import { decodeCheckpoint } from '#core/pools/scaling/adaptive/checkpoint.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { openConnectionLab, type ConnectionLab } from '../../released/connection-lab.ts';

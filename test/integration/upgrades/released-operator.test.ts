@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { parsePartitions } from '#core/partitions/partitions-codec.ts';
-import { ownedBy } from '#core/partitions/partitions.ts';
+import { parsePartitions } from '#core/resources/partitions-codec.ts';
+import { ownedBy } from '#core/resources/partitions.ts';
 import { isSealed } from '#core/resources/sealing/sealed-run.ts';
 import type { LeaseObject } from '#io/kube/lease-object.ts';
 import { partitionsAnnotation } from '#io/kube/shared-lease.ts';

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
-import { decodeCheckpoint } from '#core/scaling/adaptive/checkpoint.ts';
+import { decodeCheckpoint } from '#core/pools/scaling/adaptive/checkpoint.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { runPython } from '../../support/celery/celery.ts';

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { expect, test } from 'vitest';
-import type { AttemptEvent } from '#core/attempts/attempt-event.ts';
+import type { AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
 import { secondsTimeOf } from '#core/base/iso-date.ts';
 import type { BeatEntry } from '#core/resources/worker-pool/beat-status.ts';
 import { AttemptEventWriter } from '#io/attempts/attempt-event-writer.ts';

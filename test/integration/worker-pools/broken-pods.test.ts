@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { chain, Client } from 'arpeggio/client';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { withBroker } from '../../support/connection.ts';
 import { startTestOperator } from '../../support/operator.ts';

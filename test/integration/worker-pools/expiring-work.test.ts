@@ -6,7 +6,7 @@ import { showBeat } from '#cli/kubectl/fleet/beat.ts';
 import { openCluster } from '#cli/kubectl/cluster.ts';
 import type { Terminal } from '#cli/show/terminal.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { BeatLab } from '../../support/beat-pod.ts';
 import { celeryPython, runPython } from '../../support/celery/celery.ts';

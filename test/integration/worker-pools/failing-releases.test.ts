@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import type { V1Pod } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, test, type TestContext } from 'vitest';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import { AttemptEventWriter } from '#io/attempts/attempt-event-writer.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { startTestOperator } from '../../support/operator.ts';

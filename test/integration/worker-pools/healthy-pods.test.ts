@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Client } from 'arpeggio/client';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { lastRelease } from '../../released/releases.ts';
 import { withBroker } from '../../support/connection.ts';

@@ -2,8 +2,8 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { V1Secret } from '@kubernetes/client-node';
 import { afterAll, beforeAll, describe, test, type TestContext } from 'vitest';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import { connectionDigestAnnotation } from '#operator/desired/deployment.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { unpackProgram } from '../../released/program-archive.ts';

@@ -1,7 +1,7 @@
 // `autoscaling.windows`, with a real API server and the real clock.
 import { afterAll, beforeAll, test } from 'vitest';
-import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { formatWhyOnOneLine } from '#core/reports/why/combine-explanations.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { type RunningRedis, startRedis } from '../../support/redis.ts';

@@ -6,7 +6,7 @@ import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, test } from 'vitest';
-import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import type { AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';

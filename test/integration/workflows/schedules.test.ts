@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { apiVersion } from '#core/resources/api-group.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { runMetadata } from '#core/schedules/scheduled-run.ts';
+import { runMetadata } from '#core/runs/schedules/scheduled-run.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { startTestOperator } from '../../support/operator.ts';
 import { openWorkflowLab, type WorkflowLab } from '../../support/workflow-lab.ts';

@@ -1,7 +1,7 @@
 // Lists the keys of a Redis with their families, sizes and expiries, for tests, the benchmark and endurance runs.
 import type { Redis } from 'ioredis';
-import { familyOf } from '#core/redis-keys/key-families.ts';
-import type { KeyFamily } from '#core/redis-keys/key-family.ts';
+import { familyOf } from '#core/connection/redis-keys/key-families.ts';
+import type { KeyFamily } from '#core/connection/redis-keys/key-family.ts';
 
 export interface StoredKey {
   readonly key: string;

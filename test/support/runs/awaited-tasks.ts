@@ -1,6 +1,6 @@
 // Diagnostics for a test whose run does not end in time. For each task that the run still waits for, it reports whether
 // the message is in its queue and which worker holds it.
-import { decodeOpenParts } from '#core/attempts/open-parts.ts';
+import { decodeOpenParts } from '#core/tasks/attempts/open-parts.ts';
 import type { OperatorBroker } from '#io/brokers/operator-broker.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
 import { readAttemptEvents } from '#operator/engine/ports/attempt-events.ts';

@@ -7,8 +7,8 @@ import { controlExchange, encodeControlRequest, revokeRequest } from '#core/cele
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
-import { slotBytes, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';
+import type { DirectRule } from '#core/runs/worker-driven/direct-rule.ts';
+import { slotBytes, slotStateAt, type SlotState } from '#core/runs/workflow/state/slots.ts';
 import { redisHistoryStore } from '#io/history/redis/redis-history.ts';
 import { RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
 import { RedisResultStore } from '#io/results/redis/redis-result-store.ts';

@@ -1,7 +1,7 @@
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import type { Plan } from '#core/canvas/plan.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 
 /**
  * Builds the plan of a spec as if a Celery client had sent it, with a client id for each task. `idOf` derives that id

@@ -1,7 +1,7 @@
 // Builders for the arguments of `RunStore.advance` (requests, state slots and publishes), for tests of the run stores.
 import type { JsonText } from '#core/base/json-text.ts';
-import type { AdvanceRequest, Publish, SlotRecord } from '#core/workflow/state/advance.ts';
-import type { Slot } from '#core/workflow/state/slots.ts';
+import type { AdvanceRequest, Publish, SlotRecord } from '#core/runs/workflow/state/advance.ts';
+import type { Slot } from '#core/runs/workflow/state/slots.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 
 let last = 0;

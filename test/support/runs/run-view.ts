@@ -2,18 +2,18 @@
 // engine.
 import { parseJson, type JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import type { Cancelled } from '#core/workflow/state/advance.ts';
-import type { Plan } from '#core/canvas/plan.ts';
-import type { RunState } from '#core/workflow/state/run-state.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { decide } from '#core/workflow/decide/decide.ts';
-import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
-import { initialState } from '#core/workflow/state/initial-state.ts';
-import { slotOf } from '#core/workflow/state/layout.ts';
-import { encodeSlot, slotBytes, type Slot } from '#core/workflow/state/slots.ts';
+import type { Cancelled } from '#core/runs/workflow/state/advance.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import type { RunState } from '#core/runs/workflow/state/run-state.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { decide } from '#core/runs/workflow/decide/decide.ts';
+import { evaluate } from '#core/runs/workflow/evaluate/evaluate.ts';
+import { initialState } from '#core/runs/workflow/state/initial-state.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
+import { encodeSlot, slotBytes, type Slot } from '#core/runs/workflow/state/slots.ts';
 
 /** The state of one member of a task. A task that runs once has only member 0. */
 export interface MemberState extends Partial<Slot> {

@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { DirectRule } from '#core/worker-driven-runs/direct-rule.ts';
-import { DirectPlanner } from '#core/worker-driven-runs/direct-planner.ts';
+import type { DirectRule } from '#core/runs/worker-driven/direct-rule.ts';
+import { DirectPlanner } from '#core/runs/worker-driven/direct-planner.ts';
 import { RedisCanvasRunStore } from '#io/canvas-runs/redis/redis-canvas-run-store.ts';
 import type { TestConnection } from '../connection.ts';
 import { brokerKeysOf, resultKeysOf, resultsOf } from '../redis/clients.ts';

@@ -1,20 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import type { AttemptEvent } from '#core/attempts/attempt-event.ts';
-import { addDuration, emptyHistogram, quantileMs } from '#core/attempts/aggregate/duration-histogram.ts';
-import { showFailure } from '#core/attempts/show/show-failure.ts';
+import type { AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import { addDuration, emptyHistogram, quantileMs } from '#core/tasks/attempts/aggregate/duration-histogram.ts';
+import { showFailure } from '#core/tasks/attempts/show/show-failure.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { countFailuresSince, withFailures } from '#core/attempts/aggregate/failure-groups.ts';
-import { trackWorker, type ClusterFacts, type TrackedWorkerUpdate } from '#core/attempts/aggregate/track-worker.ts';
-import { QueueWaitEstimator } from '#core/attempts/aggregate/queue-wait-estimator.ts';
-import { packAttempts, unpackAttempts, type EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { judgeLiveness, unresponsiveAfterMs } from '#core/attempts/aggregate/unresponsive-worker.ts';
-import { releaseLabel, withAttempts } from '#core/attempts/aggregate/task-profile.ts';
-import { decodeEventBatch, type AttemptEventBatch } from '#core/attempts/event-batch.ts';
-import { showSummary } from '#core/attempts/show/show-summary.ts';
-import { escapeSelectorValue } from '#core/attempts/show/selector-value.ts';
-import { taskSelectionOf } from '#core/attempts/show/task-selection.ts';
-import { parseSelector } from '#core/queue-contents/selector.ts';
-import { TaskLabels } from '#core/telemetry/task-labels.ts';
+import { countFailuresSince, withFailures } from '#core/tasks/attempts/aggregate/failure-groups.ts';
+import {
+  trackWorker,
+  type ClusterFacts,
+  type TrackedWorkerUpdate,
+} from '#core/tasks/attempts/aggregate/track-worker.ts';
+import { QueueWaitEstimator } from '#core/tasks/attempts/aggregate/queue-wait-estimator.ts';
+import { packAttempts, unpackAttempts, type EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { judgeLiveness, unresponsiveAfterMs } from '#core/tasks/attempts/aggregate/unresponsive-worker.ts';
+import { releaseLabel, withAttempts } from '#core/tasks/attempts/aggregate/task-profile.ts';
+import { decodeEventBatch, type AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
+import { showSummary } from '#core/tasks/attempts/show/show-summary.ts';
+import { escapeSelectorValue } from '#core/tasks/attempts/show/selector-value.ts';
+import { taskSelectionOf } from '#core/tasks/attempts/show/task-selection.ts';
+import { parseSelector } from '#core/queues/contents/selector.ts';
+import { TaskLabels } from '#core/reports/telemetry/task-labels.ts';
 
 const nowMs = 1_800_000_000_000;
 const minuteMs = 60_000;

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { eventLimits, eventTimes } from '#core/attempts/attempt-event.ts';
+import { eventLimits, eventTimes } from '#core/tasks/attempts/attempt-event.ts';
 import {
   AttemptEventBatcher,
   type ReportedAttempt,

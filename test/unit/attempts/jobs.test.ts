@@ -5,13 +5,13 @@ import {
   runIdOfAttempt,
   unpackAttempts,
   type EndedAttempt,
-} from '#core/attempts/aggregate/recorded-attempt.ts';
-import { parseCanvasLinks, type Outline } from '#core/attempts/jobs/canvas-links.ts';
-import { jobGraphOf } from '#core/attempts/jobs/job-graph.ts';
-import { recordsOfJob, type JobRecord } from '#core/attempts/jobs/job-records.ts';
-import { showJob, type CeleryJob, type JobRequest } from '#core/attempts/jobs/show-job.ts';
-import { idsWithoutOutcome, type StoredOutcome } from '#core/attempts/jobs/stored-outcomes.ts';
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+} from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { parseCanvasLinks, type Outline } from '#core/tasks/attempts/jobs/canvas-links.ts';
+import { jobGraphOf } from '#core/tasks/attempts/jobs/job-graph.ts';
+import { recordsOfJob, type JobRecord } from '#core/tasks/attempts/jobs/job-records.ts';
+import { showJob, type CeleryJob, type JobRequest } from '#core/tasks/attempts/jobs/show-job.ts';
+import { idsWithoutOutcome, type StoredOutcome } from '#core/tasks/attempts/jobs/stored-outcomes.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 
 const at = { pod: 'cpu-1', pool: 'cpu', revision: '', image: '' };
 type Given = Partial<EndedAttempt> & { readonly next?: readonly Outline[]; readonly group?: string };

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { trackWorker } from '#core/attempts/aggregate/track-worker.ts';
-import { isNetworkError } from '#core/attempts/network-error.ts';
+import { trackWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import { isNetworkError } from '#core/tasks/attempts/network-error.ts';
 import { exceptionRepr } from '#core/celery/results/exception.ts';
-import { networkErrorKind, outcomesOf } from '#core/release-health/task-outcome.ts';
+import { networkErrorKind, outcomesOf } from '#core/pools/releases/task-outcome.ts';
 import { toRaisedError } from '../../../worker-image/tasks/errors/to-celery-exception.ts';
 
 test.for([

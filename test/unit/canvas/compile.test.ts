@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { parseJson } from '#core/base/json-text.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import type { Plan, PlanStep } from '#core/canvas/plan.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import type { Plan, PlanStep } from '#core/runs/canvas/plan.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 const plan = (spec: WorkflowSpec): Plan => planOf(normalise(spec));

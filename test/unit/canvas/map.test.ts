@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseJson } from '#core/base/json-text.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise, argumentText } from '#core/canvas/normalise.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise, argumentText } from '#core/runs/canvas/normalise.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 const planOfSpec = (spec: unknown) => planOf(normalise(parseJson(JSON.stringify(spec)) as WorkflowSpec));

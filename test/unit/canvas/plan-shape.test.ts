@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { planShapeOf } from '#core/canvas/plan-shape.ts';
-import { positionsInSpec } from '#core/canvas/spec-positions.ts';
-import { positionsInPlan } from '#core/canvas/step-position.ts';
-import { describeStepFailure } from '#core/workflow/status/failure-text.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { planShapeOf } from '#core/runs/canvas/plan-shape.ts';
+import { positionsInSpec } from '#core/runs/canvas/spec-positions.ts';
+import { positionsInPlan } from '#core/runs/canvas/step-position.ts';
+import { describeStepFailure } from '#core/runs/workflow/status/failure-text.ts';
 
 const task = (name: string) => ({ task: `shop.tasks.${name}` });
 const fetch = task('fetch');

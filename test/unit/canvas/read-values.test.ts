@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { tasksReadByOperator } from '#core/canvas/read-values.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { tasksReadByOperator } from '#core/runs/canvas/read-values.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 
 const a = { task: 'a' };
 const each = { task: 'each' };

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 
 function alike(spec: object): readonly number[] {
   const parsed = parseWorkflowSpec(spec);

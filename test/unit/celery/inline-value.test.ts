@@ -5,7 +5,7 @@ import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { encodeBinaryValue, type Placeholder, type Tensor } from '#core/celery/values/binary-value.ts';
 import { withArraysAsLists } from '#core/celery/values/inline-value.ts';
 import { toRunStateText, withMarkedValues } from '#core/celery/values/large-value.ts';
-import { showTaskResult } from '#core/queue-contents/show-task-result.ts';
+import { showTaskResult } from '#core/queues/contents/show-task-result.ts';
 import { parseStoredResult } from '../../../sdk/parse-stored-result.ts';
 
 function inline(tensor: Tensor, placeholder: Placeholder = {}): JsonText {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { toRunStateText, referenceText, withMarkedValues } from '#core/celery/values/large-value.ts';
-import { messageFactsOf } from '#core/queue-contents/message-facts.ts';
+import { messageFactsOf } from '#core/queues/contents/message-facts.ts';
 
 const reference = referenceText({ url: `s3://results/run/${'0'.repeat(64)}`, bytes: 5 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { graphOf } from '#core/canvas/graph-element.ts';
+import { graphOf } from '#core/runs/canvas/graph-element.ts';
 import { LineDisplay } from '#cli/show/line-display.ts';
 import { formatLogLine } from '#cli/show/log-line.ts';
 import { shownStates, type ShownState } from '#cli/show/shown-state.ts';

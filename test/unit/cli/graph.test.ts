@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { graphOf, formatElementRow } from '#core/canvas/graph-element.ts';
+import { graphOf, formatElementRow } from '#core/runs/canvas/graph-element.ts';
 import { renderMermaid } from '#cli/graph/mermaid.ts';
 import { treeRows } from '#cli/graph/tree-rows.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 function specOf(value: object): WorkflowSpec {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { buildRunTable, plotOf, plottableColumnsOf, type ComparedRun } from '#core/comparison/run-table.ts';
+import { buildRunTable, plotOf, plottableColumnsOf, type ComparedRun } from '#core/reports/run-table.ts';
 
 /** The latest run comes first, as the data API lists them. */
 function tableOf(...runs: readonly object[]) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { parseJson } from '#core/base/json-text.ts';
-import { buildValueTable, sortValueRows } from '#core/comparison/value-table.ts';
+import { buildValueTable, sortValueRows } from '#core/reports/value-table.ts';
 
 const tableOf = (...rows: readonly (readonly [input: string, result?: string])[]) =>
   buildValueTable(

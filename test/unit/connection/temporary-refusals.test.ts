@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { isTemporaryRefusal } from '#core/connection/temporary-refusals.ts';
-import { refusalIn } from '#core/execution/refused-write.ts';
+import { refusalIn } from '#core/tasks/execution/refused-write.ts';
 
 const reply = (message: string, more = {}): Error => Object.assign(new Error(message), { name: 'ReplyError' }, more);
 const noReplicas = 'NOREPLICAS Not enough good replicas to write.';

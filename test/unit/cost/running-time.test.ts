@@ -1,16 +1,22 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { eventLimits, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import { trackWorker, type TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
-import { judgeLiveness } from '#core/attempts/aggregate/unresponsive-worker.ts';
-import type { AttemptEventBatch } from '#core/attempts/event-batch.ts';
+import { eventLimits, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import { trackWorker, type TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import { judgeLiveness } from '#core/tasks/attempts/aggregate/unresponsive-worker.ts';
+import type { AttemptEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { chargeIdleTime, type ObservedPod } from '#core/cost/charge-idle.ts';
-import { chargeWork, type PodWork } from '#core/cost/charge-work.ts';
-import { Charges, costParts } from '#core/cost/charges.ts';
-import { openAccount, type PodHold, type PodAccount, type PodSize } from '#core/cost/pod-account.ts';
-import { packRunCost, runCostFromStatus, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';
-import { showPoolCost, type PoolCost } from '#core/cost/show-pool-cost.ts';
+import { chargeIdleTime, type ObservedPod } from '#core/reports/cost/charge-idle.ts';
+import { chargeWork, type PodWork } from '#core/reports/cost/charge-work.ts';
+import { Charges, costParts } from '#core/reports/cost/charges.ts';
+import { openAccount, type PodHold, type PodAccount, type PodSize } from '#core/reports/cost/pod-account.ts';
+import {
+  packRunCost,
+  runCostFromStatus,
+  showRunCost,
+  unpackRunCost,
+  withCharges,
+} from '#core/reports/cost/run-cost.ts';
+import { showPoolCost, type PoolCost } from '#core/reports/cost/show-pool-cost.ts';
 import type { DeviceTime } from '#core/resources/worker-pool/device-time.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { DeviceMeter } from '#operator/controllers/worker-pool/device-meter.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runCostFromStatus } from '#core/cost/run-cost.ts';
+import { runCostFromStatus } from '#core/reports/cost/run-cost.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { Change } from '#io/kube/object-store.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { planOf } from '#core/canvas/compile.ts';
-import { graphOf, numberedElements } from '#core/canvas/graph-element.ts';
-import { normalise } from '#core/canvas/normalise.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { graphOf, numberedElements } from '#core/runs/canvas/graph-element.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { elementStates } from '../../../cli/kubectl/runs/element-states.ts';
 import { byUrgency, elementAt } from '../../../dashboard/page/workflow/graph/collapsed-groups.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { storedLogHeading, describeMissingLog } from '#core/logs/log-captions.ts';
+import { storedLogHeading, describeMissingLog } from '#core/tasks/logs/log-captions.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 
 test("if an attempt of a task has no stored log, the dashboard says that the logs shown are from the task's other attempts", () => {

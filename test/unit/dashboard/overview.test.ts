@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import { elementStates } from '../../../cli/kubectl/runs/element-states.ts';
 import { attentionItemsOf } from '../../../dashboard/page/rows/attention.ts';

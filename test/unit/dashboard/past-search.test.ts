@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { parseSummary } from '#core/history/past-run.ts';
-import { pastSelectionOf } from '#core/queue-contents/select-past-workflows.ts';
-import { parseSelector } from '#core/queue-contents/selector.ts';
-import { showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import { parseSummary } from '#core/runs/history/past-run.ts';
+import { pastSelectionOf } from '#core/queues/contents/select-past-workflows.ts';
+import { parseSelector } from '#core/queues/contents/selector.ts';
+import { showPastWorkflow } from '#core/queues/contents/show-past-workflow.ts';
 import {
   earlierRunsSelectorOf,
   pastRunSelectorOf,

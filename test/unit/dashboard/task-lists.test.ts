@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { matchesErrorPattern } from '#core/attempts/error-pattern.ts';
-import { parseSelector } from '#core/queue-contents/selector.ts';
+import { matchesErrorPattern } from '#core/tasks/attempts/error-pattern.ts';
+import { parseSelector } from '#core/queues/contents/selector.ts';
 import { countPointsOf, chartRangeOf } from '../../../dashboard/page/tasks/summary-series.ts';
 import { runTimeChangeOf, mergeAttempts } from '../../../dashboard/page/tasks/task-order.ts';
 import { attemptSelectorOf } from '../../../dashboard/page/tasks/task-selector.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { containerEndAt, incarnationIn, type ContainerEnd } from '#core/deaths/container-end.ts';
+import { containerEndAt, incarnationIn, type ContainerEnd } from '#core/pools/container-end.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { recordDeathCauses } from '#operator/maintenance/workers/record-death-causes.ts';
 import { containerEndsOf } from '#operator/observed/diagnoses/container-terminations.ts';

@@ -5,7 +5,7 @@ import * as reasons from '#core/resources/reasons.ts';
 import { redisMemoryReasons } from '#core/resources/task-queue/redis-memory-reasons.ts';
 import { takesCanvasesReasons } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 import { cronWorkflowReasons, skipReasons } from '#core/resources/schedules/schedule-reasons.ts';
-import { workerLostExceptions } from '#core/workflow/decide/observe-result.ts';
+import { workerLostExceptions } from '#core/runs/workflow/decide/observe-result.ts';
 
 const read = (page: string): string =>
   readFileSync(new URL(`../../../docs/look-up/troubleshooting-${page}.md`, import.meta.url), 'utf8');

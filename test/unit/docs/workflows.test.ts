@@ -3,7 +3,7 @@ import { load } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
 import { elementSchema } from '#core/resources/workflow/element.ts';
 import { mapLeaves } from '#core/resources/workflow/map.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { retrySchema } from '#core/resources/workflow/retry.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { runFields } from '#core/resources/workflow/workflow.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { canvasesOf, resultOf, specOf, type Canvas, type Step } from '../../../tools/endurance/celery/canvases.ts';
 import { wavesOf, withDelays } from '../../../tools/endurance/celery/delays.ts';
 import { readCalls } from '../../../tools/endurance/celery/journal.ts';

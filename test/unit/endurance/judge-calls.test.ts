@@ -8,7 +8,7 @@ import {
 } from '../../../tools/endurance/celery/canvases.ts';
 import { readCalls } from '../../../tools/endurance/celery/journal.ts';
 import { checkCalls, type ObservedCalls } from '../../../tools/endurance/celery/check-calls.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { SeededRandom } from '../../../tools/simulation/kernel/seeded-random.ts';
 
 const stepOf = (key: string, queue = 'python'): Step => ({ task: 'work', key, queue, hold: 0 });

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { loadAll } from 'js-yaml';
 import { describe, expect, test } from 'vitest';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
-import { parseTemplate } from '#core/resources/templates/parse-template.ts';
-import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
+import { parseTemplate } from '#core/runs/templates/parse-template.ts';
+import { resolveSpec } from '#core/runs/templates/resolve-template.ts';
 import { taskQueueSpecSchema } from '#core/resources/task-queue/task-queue.ts';
 import { workerPoolSpecSchema } from '#core/resources/worker-pool/worker-pool.ts';
 import { loadTasks } from '#worker/tasks/load-tasks.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { settleChord } from '#core/execution/settle-chord.ts';
+import { settleChord } from '#core/tasks/execution/settle-chord.ts';
 
 const text = (value: unknown): JsonText => JSON.stringify(value) as JsonText;
 const call = { args: [], kwargs: {}, subtask_type: null, immutable: false };

@@ -6,8 +6,8 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { isResultCopy } from '#core/celery/results/result-copy.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import { encodeStepIdHeader, stepIdHeader } from '#core/celery/headers/step-id-header.ts';
-import type { EndOutcome } from '#core/execution/outcome.ts';
-import { settle } from '#core/execution/settle.ts';
+import type { EndOutcome } from '#core/tasks/execution/outcome.ts';
+import { settle } from '#core/tasks/execution/settle.ts';
 
 const text = (value: unknown): JsonText => JSON.stringify(value) as JsonText;
 const encodedId = 'aaaaaaaa-bbbb-8000-8000-040000000000';

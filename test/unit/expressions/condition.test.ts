@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { evaluateCondition, parseCondition, type ConditionScope } from '#core/expressions/condition.ts';
+import { evaluateCondition, parseCondition, type ConditionScope } from '#core/resources/expressions/condition.ts';
 
 interface Given {
   readonly result?: string;

@@ -2,9 +2,9 @@ import { Environment } from '@marcbachmann/cel-js';
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import { evaluateCondition, parseCondition, expressionValueOf } from '#core/expressions/condition.ts';
-import { meterExpression, weightOf } from '#core/expressions/meter.ts';
-import type { SyntaxNode } from '#core/expressions/syntax.ts';
+import { evaluateCondition, parseCondition, expressionValueOf } from '#core/resources/expressions/condition.ts';
+import { meterExpression, weightOf } from '#core/resources/expressions/meter.ts';
+import type { SyntaxNode } from '#core/resources/expressions/syntax.ts';
 
 const numbers = (count: number): JsonText => JSON.stringify(Array.from({ length: count }, () => 1)) as JsonText;
 const text = (length: number): JsonText => JSON.stringify('x'.repeat(length)) as JsonText;

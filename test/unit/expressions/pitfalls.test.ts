@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { parseCondition } from '#core/expressions/condition.ts';
-import { pitfallsOf } from '#core/expressions/pitfalls.ts';
+import { parseCondition } from '#core/resources/expressions/condition.ts';
+import { pitfallsOf } from '#core/resources/expressions/pitfalls.ts';
 
 describe('syntax from another language, such as Python, in a CEL `when` condition', () => {
   test.each([

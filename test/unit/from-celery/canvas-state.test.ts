@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/from-celery/canvas-state.ts';
+import { encodeCanvasOutcome, encodeCanvasProgress } from '#core/runs/from-celery/canvas-state.ts';
 
 const steps = [
   { id: 1, path: 'spec.chain[0]', state: 'Succeeded', taskId: 'one' },

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { chooseStorage, usesWorkflowQuota } from '#core/from-celery/choose-storage.ts';
+import { chooseStorage, usesWorkflowQuota } from '#core/runs/from-celery/choose-storage.ts';
 
 const plain = {
   workflowAfter: undefined,

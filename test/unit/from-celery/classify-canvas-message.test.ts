@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { classifyCanvasMessage, runTask } from '#core/from-celery/classify-canvas-message.ts';
+import { classifyCanvasMessage, runTask } from '#core/runs/from-celery/classify-canvas-message.ts';
 
 const nowMs = msOf('2030-01-01T12:00:00Z');
 const canvas = '{"task": "a", "args": [1]}';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readDeclaredOptions } from '#core/from-celery/app/declared-options.ts';
-import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
+import { readDeclaredOptions } from '#core/runs/from-celery/app/declared-options.ts';
+import { translateCanvas } from '#core/runs/from-celery/translate-canvas.ts';
 
 describe('the default options of a task, such as its queue, as read from a Celery worker', () => {
   const registered = [

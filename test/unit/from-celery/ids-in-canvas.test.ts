@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { idsInCanvas } from '#core/from-celery/ids-in-canvas.ts';
+import { idsInCanvas } from '#core/runs/from-celery/ids-in-canvas.ts';
 
 const task = (id: unknown, more: object = {}) => ({
   task: 't',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { suggestUniqueForLock, type TaskLock } from '#core/from-celery/app/lock-to-unique.ts';
+import { suggestUniqueForLock, type TaskLock } from '#core/runs/from-celery/app/lock-to-unique.ts';
 
 const kinds = { '/': 'POSITIONAL_ONLY', ':': 'KEYWORD_ONLY', '*': 'VAR_POSITIONAL' } as Record<string, string>;
 

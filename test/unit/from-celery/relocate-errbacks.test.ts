@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { Element } from '#core/canvas/element.ts';
-import { decodeSentCanvas, encodeSentCanvas } from '#core/canvas/sent-canvas-codec.ts';
-import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
+import type { Element } from '#core/runs/canvas/element.ts';
+import { decodeSentCanvas, encodeSentCanvas } from '#core/runs/canvas/sent-canvas-codec.ts';
+import { translateCanvas } from '#core/runs/from-celery/translate-canvas.ts';
 
 /** A task has its name as its id, except for the errbacks `e` and `f`. */
 const sig = (task: string, ...errbacks: readonly object[]) => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { translateCanvas } from '#core/from-celery/translate-canvas.ts';
-import { buildRouteTable, resolveQueue } from '#core/routing/route-table.ts';
-import { commandOfCauses } from '#core/why/status-causes.ts';
+import { translateCanvas } from '#core/runs/from-celery/translate-canvas.ts';
+import { buildRouteTable, resolveQueue } from '#core/queues/routing/route-table.ts';
+import { commandOfCauses } from '#core/reports/why/status-causes.ts';
 
 test.each([
   ['scan_gpu', true, [expect.stringMatching(/scan_gpu.* is written as TaskQueue scan-gpu/)]],

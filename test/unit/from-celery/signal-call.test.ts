@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import { signalCallOf } from '#core/from-celery/signal-call.ts';
+import { signalCallOf } from '#core/runs/from-celery/signal-call.ts';
 
 function callOf(args: string, kwargs = '{}', more: object = {}) {
   const texts = { argsText: args as JsonText, kwargsText: kwargs as JsonText };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { stringifyJson } from '#core/base/json-text.ts';
-import { translateCanvas, type TranslateOptions } from '#core/from-celery/translate-canvas.ts';
+import { translateCanvas, type TranslateOptions } from '#core/runs/from-celery/translate-canvas.ts';
 
 /** Signatures as Celery serialises them; `canvases.py` proves the forms with real clients. */
 const sig = (task: string, args: readonly unknown[] = [], more: object = {}) => ({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { translateRoutes } from '#core/from-celery/app/translate-routes.ts';
+import { translateRoutes } from '#core/runs/from-celery/app/translate-routes.ts';
 
 function translated(value: unknown) {
   const result = translateRoutes(value);

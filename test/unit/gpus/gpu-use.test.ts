@@ -1,13 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { decodeEventBatch } from '#core/attempts/event-batch.ts';
+import { decodeEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { chargeGpuUse } from '#core/cost/charge-gpu-use.ts';
-import { addPoolUsage, Charges, emptyPoolUsage } from '#core/cost/charges.ts';
-import { packRunCost, runCostFromStatus, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';
-import { poolCostColumns, showPoolCost } from '#core/cost/show-pool-cost.ts';
-import type { GpuUse } from '#core/gpus/gpu-use.ts';
+import { chargeGpuUse } from '#core/reports/cost/charge-gpu-use.ts';
+import { addPoolUsage, Charges, emptyPoolUsage } from '#core/reports/cost/charges.ts';
+import {
+  packRunCost,
+  runCostFromStatus,
+  showRunCost,
+  unpackRunCost,
+  withCharges,
+} from '#core/reports/cost/run-cost.ts';
+import { poolCostColumns, showPoolCost } from '#core/reports/cost/show-pool-cost.ts';
+import type { GpuUse } from '#core/pools/gpu-use.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
 import { GpuUseMeter } from '#operator/controllers/worker-pool/gpu-use-meter.ts';
 import { templateHashOf } from '#operator/observed/releases/release.ts';
 

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { parseGpuReport } from '#core/gpus/gpu-report.ts';
+import { parseGpuReport } from '#core/pools/gpu-report.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
-import { planRemoval } from '#core/scaling/plan-removal.ts';
-import { reportGpuFaults } from '#core/why/pools/pool-gpus.ts';
+import { planRemoval } from '#core/pools/scaling/plan-removal.ts';
+import { reportGpuFaults } from '#core/reports/why/pools/pool-gpus.ts';
 import { judgeGpusUsable } from '#operator/conditions/gpus-usable.ts';
 import { withGpus } from '#operator/controllers/worker-pool/pool-gpus.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';

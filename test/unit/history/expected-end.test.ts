@@ -7,10 +7,10 @@ import {
   lastMilestoneOf,
   type PastTimes,
   type ReachedMilestone,
-} from '#core/history/expected-end.ts';
-import { milestonesOf, shapeOf } from '#core/history/run-shape.ts';
-import { stepDurations } from '#core/history/step-durations.ts';
-import { TaskTimes } from '#core/workflow/status/task-times.ts';
+} from '#core/runs/history/expected-end.ts';
+import { milestonesOf, shapeOf } from '#core/runs/history/run-shape.ts';
+import { stepDurations } from '#core/runs/history/step-durations.ts';
+import { TaskTimes } from '#core/runs/workflow/status/task-times.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const at = (seconds: number, member = 0): MemberState => ({

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { parseDetails, parseSummary } from '#core/history/past-run.ts';
-import { tableOf } from '#core/queue-contents/table.ts';
-import { pastWorkflowColumns, showPastWorkflow } from '#core/queue-contents/show-past-workflow.ts';
+import { parseDetails, parseSummary } from '#core/runs/history/past-run.ts';
+import { tableOf } from '#core/queues/contents/table.ts';
+import { pastWorkflowColumns, showPastWorkflow } from '#core/queues/contents/show-past-workflow.ts';
 
 test('the history record of a past run is parsed without loss, including fields that later versions add', () => {
   const written = {

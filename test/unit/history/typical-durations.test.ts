@@ -1,5 +1,10 @@
 import { expect, test } from 'vitest';
-import { hasStepsOf, mayHaveSameSteps, typicalDurationOf, type TimedRun } from '#core/history/typical-durations.ts';
+import {
+  hasStepsOf,
+  mayHaveSameSteps,
+  typicalDurationOf,
+  type TimedRun,
+} from '#core/runs/history/typical-durations.ts';
 
 const step = (at: number, more = {}) => ({ path: `spec.chain[${at}]`, task: 'a', seconds: 1, ...more });
 const plain: TimedRun = { state: 'Succeeded', total: 2, tasks: ['a'], queues: ['q'], steps: [step(0), step(1)] };

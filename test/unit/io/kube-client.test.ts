@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { noTelemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry } from '#core/reports/telemetry/telemetry.ts';
 import { CallLimiter, maxCallsPerNamespace } from '#io/kube/call-limiter.ts';
 import { KubeClient } from '#io/kube/client.ts';
 import { fixedCredentials } from '#io/kube/credentials.ts';

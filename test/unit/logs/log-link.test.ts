@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logLink, logUrlTemplateFor } from '#core/logs/log-link.ts';
+import { logLink, logUrlTemplateFor } from '#core/tasks/logs/log-link.ts';
 
 const pool = (name: string, url?: string) => ({
   metadata: { name, annotations: url === undefined ? {} : { 'arpeggio.dev/log-url': url } },

@@ -5,9 +5,9 @@ import {
   rebalancePartitions,
   withoutOperators,
   type NamespaceDemand,
-} from '#core/partitions/assign-namespaces.ts';
-import { parsePartitions, encodePartitions } from '#core/partitions/partitions-codec.ts';
-import { completeMoves, type Partitions } from '#core/partitions/partitions.ts';
+} from '#core/resources/assign-namespaces.ts';
+import { parsePartitions, encodePartitions } from '#core/resources/partitions-codec.ts';
+import { completeMoves, type Partitions } from '#core/resources/partitions.ts';
 
 const sharesOf = (text: string): Partitions => parsePartitions(text.replaceAll('; ', '\n'));
 const textOf = (shares: Partitions): string => encodePartitions(shares).trimEnd().replaceAll('\n', '; ');

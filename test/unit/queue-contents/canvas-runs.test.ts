@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { actionOfPatch } from '#core/queue-contents/canvas-run-patch.ts';
-import { canvasRunSelectionOf } from '#core/queue-contents/select-canvas-runs.ts';
-import { parseSelector } from '#core/queue-contents/selector.ts';
-import type { CanvasRun } from '#core/queue-contents/show-canvas-run.ts';
+import { actionOfPatch } from '#core/queues/contents/canvas-run-patch.ts';
+import { canvasRunSelectionOf } from '#core/queues/contents/select-canvas-runs.ts';
+import { parseSelector } from '#core/queues/contents/selector.ts';
+import type { CanvasRun } from '#core/queues/contents/show-canvas-run.ts';
 
 const runOf = (state: string, spec: object = {}): CanvasRun =>
   ({ metadata: { name: 'canvas-1', namespace: 'site' }, spec, status: { state } }) as unknown as CanvasRun;

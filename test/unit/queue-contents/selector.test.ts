@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { isSelected, parseSelector } from '#core/queue-contents/selector.ts';
+import { isSelected, parseSelector } from '#core/queues/contents/selector.ts';
 
 const texts = { queue: 'mail', task: 'send_email' };
 

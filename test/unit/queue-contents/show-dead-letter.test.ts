@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { emptyEmbed } from '#core/celery/embed.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { ListEntry } from '#core/queue-contents/list-entry.ts';
-import { deadLetterColumns, showDeadLetter } from '#core/queue-contents/show-dead-letter.ts';
-import { tableOf } from '#core/queue-contents/table.ts';
+import type { ListEntry } from '#core/queues/contents/list-entry.ts';
+import { deadLetterColumns, showDeadLetter } from '#core/queues/contents/show-dead-letter.ts';
+import { tableOf } from '#core/queues/contents/table.ts';
 
 const at = '2026-12-23T08:00:00.000Z';
 const place = { namespace: 'shop', queue: 'mail' };

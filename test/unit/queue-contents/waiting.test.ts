@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { parseSelector } from '#core/queue-contents/selector.ts';
-import { expectedWaitSeconds } from '#core/queue-contents/waiting/expected-wait.ts';
-import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
-import { waitingFilterOf } from '#core/queue-contents/waiting/waiting-filter.ts';
-import { namesText, waitText } from '#core/queue-contents/waiting/waiting-messages.ts';
-import { recordFlowReading, ratesOf, takenRateOf, type QueueFlow } from '#core/traffic/queue-flow.ts';
-import { withBacklogWait } from '#core/why/queues/why-queue.ts';
+import { parseSelector } from '#core/queues/contents/selector.ts';
+import { expectedWaitSeconds } from '#core/queues/contents/waiting/expected-wait.ts';
+import { NameCounts } from '#core/queues/contents/waiting/name-counts.ts';
+import { waitingFilterOf } from '#core/queues/contents/waiting/waiting-filter.ts';
+import { namesText, waitText } from '#core/queues/contents/waiting/waiting-messages.ts';
+import { recordFlowReading, ratesOf, takenRateOf, type QueueFlow } from '#core/queues/traffic/queue-flow.ts';
+import { withBacklogWait } from '#core/reports/why/queues/why-queue.ts';
 
 const nowMs = Date.parse('2027-01-01T00:00:00Z');
 const inAnHour = '2027-01-01T01:00:00+00:00';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { stepDurations } from '#core/history/step-durations.ts';
-import { findTasks, type TaskSearch } from '#core/queue-contents/find-tasks.ts';
-import { parseSelector } from '#core/queue-contents/selector.ts';
-import { showWorkflowTask, type WorkflowTask } from '#core/queue-contents/show-workflow-task.ts';
-import { parseWorkflowTaskName } from '#core/queue-contents/workflow-task-name.ts';
-import { encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
-import { TaskTimes } from '#core/workflow/status/task-times.ts';
+import { stepDurations } from '#core/runs/history/step-durations.ts';
+import { findTasks, type TaskSearch } from '#core/queues/contents/find-tasks.ts';
+import { parseSelector } from '#core/queues/contents/selector.ts';
+import { showWorkflowTask, type WorkflowTask } from '#core/queues/contents/show-workflow-task.ts';
+import { parseWorkflowTaskName } from '#core/queues/contents/workflow-task-name.ts';
+import { encodeFailure, engineFailure } from '#core/runs/workflow/state/failure.ts';
+import { TaskTimes } from '#core/runs/workflow/status/task-times.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };

@@ -1,7 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { familyOf, keyFamilies } from '#core/redis-keys/key-families.ts';
+import { familyOf, keyFamilies } from '#core/connection/redis-keys/key-families.ts';
 import { ROOT } from '../../../scripts/command.ts';
 
 // `test/integration/connections/redis-keys.test.ts` sees only the keys of the work that it runs. This finds those of rare paths too.
@@ -15,7 +15,7 @@ test('every `arp:` Redis key prefix in the source code is listed in the table th
     kindsIn(readFileSync(join(ROOT, path), 'utf8')).flatMap((kind) => (known.has(kind) ? [] : `${kind} in ${path}`)),
   );
   expect(sources.length).toBeGreaterThan(1_000);
-  expect(unknown, 'add these to core/redis-keys/').toEqual([]);
+  expect(unknown, 'add these to core/connection/redis-keys/').toEqual([]);
 });
 
 test.each([

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { PoolReleases } from '#core/releases/older-pods.ts';
-import { mustWithdrawBefore } from '#core/releases/release-failure.ts';
-import { judgeReleases, withNewReleases } from '#core/releases/release-wait.ts';
-import { senderAmong } from '#core/releases/workflow-sender.ts';
+import type { PoolReleases } from '#core/pools/releases/older-pods.ts';
+import { mustWithdrawBefore } from '#core/pools/releases/release-failure.ts';
+import { judgeReleases, withNewReleases } from '#core/pools/releases/release-wait.ts';
+import { senderAmong } from '#core/pools/releases/workflow-sender.ts';
 import type { WaitForRelease } from '#core/resources/workflow/releases.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import { policyOf } from '#operator/controllers/workflow/release-gate.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { emptyCharge } from '#core/cost/charges.ts';
-import { packRunCost, unpackRunCost, withCharges, type RunCost } from '#core/cost/run-cost.ts';
-import { parseImages, releaseWarnings } from '#core/releases/run-images.ts';
+import { emptyCharge } from '#core/reports/cost/charges.ts';
+import { packRunCost, unpackRunCost, withCharges, type RunCost } from '#core/reports/cost/run-cost.ts';
+import { parseImages, releaseWarnings } from '#core/pools/releases/run-images.ts';
 import type { RanImage } from '#core/resources/workflow/releases.ts';
 
 const ran = (release: string, image = `shop:${release}`, pool = 'shop'): RanImage => ({ pool, image, release });

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { tasksReadByOperator } from '#core/canvas/read-values.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { tasksReadByOperator } from '#core/runs/canvas/read-values.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
-import { parseTemplate } from '#core/resources/templates/parse-template.ts';
+import { parseTemplate } from '#core/runs/templates/parse-template.ts';
 
 function problemsOf(spec: object): string {
   const parsed = parseWorkflowSpec(spec);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseJson } from '#core/base/json-text.ts';
 import { allowedFailures } from '#core/resources/workflow/max-failures.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 
 function problemsOf(value: unknown): string {

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { withoutEmptyKeys } from '#core/resources/validation/empty-keys.ts';
 import { lostNullPattern } from '#core/resources/workflow/lost-nulls.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 
 describe('in a Workflow spec', () => {
   test('a null field is ignored at every depth, except in the arguments of tasks', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { perKeySchema } from '#core/resources/task-queue/key-fields.ts';
 import { keyRulesOf, type KeyedSpec } from '#core/resources/task-queue/key-rules-of.ts';
-import { encodeKeyRules } from '#core/traffic/key-rules.ts';
+import { encodeKeyRules } from '#core/queues/traffic/key-rules.ts';
 
 const storedText = (spec: KeyedSpec) => {
   const rules = keyRulesOf(spec);

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { planOf } from '#core/canvas/compile.ts';
-import { numberedElements, graphOf } from '#core/canvas/graph-element.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { numberedElements, graphOf } from '#core/runs/canvas/graph-element.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 
 const task = { task: 'a' };
 const repeat = { body: task, maxTimes: 2 };

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import { helpOf } from '../cli/help-text.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 
 function problemsOf(value: unknown): string {

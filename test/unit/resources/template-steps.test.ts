@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import type { Result } from '#core/base/result.ts';
-import { formatElementRow, graphOf } from '#core/canvas/graph-element.ts';
-import { problemsOfSteps } from '#core/resources/templates/expand-steps.ts';
-import { parseTemplate } from '#core/resources/templates/parse-template.ts';
-import { resolveSpec } from '#core/resources/templates/resolve-template.ts';
+import { formatElementRow, graphOf } from '#core/runs/canvas/graph-element.ts';
+import { problemsOfSteps } from '#core/runs/templates/expand-steps.ts';
+import { parseTemplate } from '#core/runs/templates/parse-template.ts';
+import { resolveSpec } from '#core/runs/templates/resolve-template.ts';
 import { awaitsTemplates } from '#core/resources/templates/template-steps.ts';
 import { withoutTemplateCopy } from '#core/resources/templates/without-template-copy.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems, type SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import type { Fields } from '#core/resources/validation/spec-walk.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import type { Result } from '#core/base/result.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems, type SpecProblem } from '#core/resources/validation/spec-problem.ts';
 import { parameterFields } from '#core/resources/templates/parameter-fields.ts';
-import { parseTemplate } from '#core/resources/templates/parse-template.ts';
-import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
+import { parseTemplate } from '#core/runs/templates/parse-template.ts';
+import { resolveTemplate } from '#core/runs/templates/resolve-template.ts';
 import { withoutTemplateCopy } from '#core/resources/templates/without-template-copy.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 

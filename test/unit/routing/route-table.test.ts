@@ -1,8 +1,8 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { globsOverlap, matchesGlob } from '#core/routing/glob.ts';
-import { findRouteConflict } from '#core/routing/route-conflicts.ts';
-import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/routing/route-table.ts';
+import { globsOverlap, matchesGlob } from '#core/queues/routing/glob.ts';
+import { findRouteConflict } from '#core/queues/routing/route-conflicts.ts';
+import { buildRouteTable, resolveQueue, type RoutedQueue } from '#core/queues/routing/route-table.ts';
 
 function aQueue(name: string, ...routes: string[]): RoutedQueue {
   return { name, queueName: `${name}-wire`, connection: 'arpeggio', routes };

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type WorkerGroup, taskAvailabilityOf } from '#core/routing/task-availability.ts';
+import { type WorkerGroup, taskAvailabilityOf } from '#core/queues/routing/task-availability.ts';
 
 const crew = (pool: string, image: string, hasRefused = false): WorkerGroup => ({ pool, image, hasRefused });
 const long = 60_000;

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { decideReplicas, type ScalingHistory, type ScalingSpec } from '#core/scaling/decide-replicas.ts';
+import { decideReplicas, type ScalingHistory, type ScalingSpec } from '#core/pools/scaling/decide-replicas.ts';
 
 const spec = {
   kind: 'Auto',

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { divideDemand } from '#core/scaling/divide-demand.ts';
+import { divideDemand } from '#core/pools/scaling/divide-demand.ts';
 
 function aPool(key: string, capacity: number, ...queues: string[]) {
   return { key, capacity, queues };

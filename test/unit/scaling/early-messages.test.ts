@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { withoutEarlyMessages, dueFractionOf } from '#core/scaling/early-messages.ts';
+import { withoutEarlyMessages, dueFractionOf } from '#core/pools/scaling/early-messages.ts';
 
 const nowMs = Date.parse('2030-01-01T12:00:00Z');
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { parsePastTimes } from '#core/history/expected-end.ts';
-import { stepTimesOf, type RunStepTimes } from '#core/history/step-times.ts';
-import { forecastRun, type ForecastRun } from '#core/scaling/ahead/forecast-run.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { TaskTimes } from '#core/workflow/status/task-times.ts';
+import { parsePastTimes } from '#core/runs/history/expected-end.ts';
+import { stepTimesOf, type RunStepTimes } from '#core/runs/history/step-times.ts';
+import { forecastRun, type ForecastRun } from '#core/pools/scaling/ahead/forecast-run.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { TaskTimes } from '#core/runs/workflow/status/task-times.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 type Slots = Readonly<Record<string, readonly MemberState[]>>;

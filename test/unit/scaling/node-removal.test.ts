@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { continuedPeriod, decideEvictionState } from '#core/scaling/eviction-annotation.ts';
+import { continuedPeriod, decideEvictionState } from '#core/pools/scaling/eviction-annotation.ts';
 
 test.each([
   {

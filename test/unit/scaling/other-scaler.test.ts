@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { decidePoolSize } from '#core/scaling/decide-pool-size.ts';
-import { isYieldingTo, recordResize, type ForeignResize, type OtherScaler } from '#core/scaling/other-scaler.ts';
+import { decidePoolSize } from '#core/pools/scaling/decide-pool-size.ts';
+import { isYieldingTo, recordResize, type ForeignResize, type OtherScaler } from '#core/pools/scaling/other-scaler.ts';
 
 const hpa = (from: number, to: number): ForeignResize => ({ kind: 'HorizontalPodAutoscaler', name: 'shop', from, to });
 const script = (from: number, to: number): ForeignResize => ({ kind: 'Manager', name: 'kubectl', from, to });

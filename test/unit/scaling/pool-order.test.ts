@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { comparePools, type OrderedPool } from '#core/scaling/pool-order.ts';
+import { comparePools, type OrderedPool } from '#core/pools/scaling/pool-order.ts';
 
 const pool = (name: string, own: Partial<OrderedPool> = {}): OrderedPool => {
   return { name, createdAt: '2026-01-01T00:00:00Z', isFixed: false, queueCount: 1, preference: 0, ...own };

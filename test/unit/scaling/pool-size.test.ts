@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ScalingSpec } from '#core/scaling/decide-replicas.ts';
-import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/scaling/decide-pool-size.ts';
-import type { SizeFacts } from '#core/scaling/size-facts.ts';
+import type { ScalingSpec } from '#core/pools/scaling/decide-replicas.ts';
+import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/pools/scaling/decide-pool-size.ts';
+import type { SizeFacts } from '#core/pools/scaling/size-facts.ts';
 
 const spec: ScalingSpec = {
   kind: 'Auto',

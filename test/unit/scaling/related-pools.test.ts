@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { relatedPools } from '#core/scaling/related-pools.ts';
+import { relatedPools } from '#core/pools/scaling/related-pools.ts';
 
 const pool = (name: string, ...queueNames: string[]) => ({ name, queues: { queueNames } });
 const pools = [

@@ -2,8 +2,8 @@
 // existing pools would scale differently. The simulation is not used, because any new request shifts its worlds.
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
-import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/scaling/decide-pool-size.ts';
-import type { ScalingSpec } from '#core/scaling/decide-replicas.ts';
+import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/pools/scaling/decide-pool-size.ts';
+import type { ScalingSpec } from '#core/pools/scaling/decide-replicas.ts';
 import { arpeggio } from '../../../tools/bench/scaling/arpeggio.ts';
 import { builtInLoads } from '../../../tools/bench/scaling/loads.ts';
 import { runPool } from '../../../tools/bench/scaling/replay.ts';

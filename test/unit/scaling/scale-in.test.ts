@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { planScaleIn, type ScaleInPod, type ScaleInPlan, type ScaleInTarget } from '#core/scaling/scale-in.ts';
+import { planScaleIn, type ScaleInPod, type ScaleInPlan, type ScaleInTarget } from '#core/pools/scaling/scale-in.ts';
 
 const idle = { template: 'new', isReady: true, held: 0, isCordoned: false, cost: 0 };
 const busy = { ...idle, held: 1 };

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { checkManifests } from '#cli/check/check-manifests.ts';
 import { parseManifests } from '#cli/manifest/parse-manifests.ts';
 import type { ScalingWindow } from '#core/resources/worker-pool/scaling-window.ts';
-import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/scaling/decide-pool-size.ts';
-import { withWindows } from '#core/scaling/scaling-windows.ts';
+import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/pools/scaling/decide-pool-size.ts';
+import { withWindows } from '#core/pools/scaling/scaling-windows.ts';
 import { convertedWith, deployment, object } from '../cli/convert-workloads.ts';
 
 const base = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startingSoon } from '#core/scaling/starting-soon.ts';
+import { startingSoon } from '#core/pools/scaling/starting-soon.ts';
 
 const load = { waiting: 30, held: 100, inFlight: new Map([['pool', 4]]) };
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { addWork, meanTaskMs, tasksPerSlotWithin, workSince, type WorkDone } from '#core/scaling/task-time.ts';
+import { addWork, meanTaskMs, tasksPerSlotWithin, workSince, type WorkDone } from '#core/pools/scaling/task-time.ts';
 
 test.each([
   { why: 'a task whose time is unknown needs a slot of its own', waitMs: 30_000, taskMs: undefined, want: 1 },

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { parseCronExpression } from '#core/schedules/cron-expression.ts';
-import { nextCronTime } from '#core/schedules/cron-times.ts';
-import { TimeZone } from '#core/schedules/time-zone.ts';
+import { parseCronExpression } from '#core/runs/schedules/cron-expression.ts';
+import { nextCronTime } from '#core/runs/schedules/cron-times.ts';
+import { TimeZone } from '#core/runs/schedules/time-zone.ts';
 
 test('the search for a leap day 39 years ahead tests only the days of February, and the clock changes of a few days', () => {
   const parsed = parseCronExpression('0 3 29 2 sun');

@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest';
 import type { CachedWorkflow } from '#core/resources/trimmed.ts';
 import type { CronWorkflow, CronWorkflowSpec } from '#core/resources/schedules/cron-workflow.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { decideSchedule, withStarted } from '#core/schedules/decide-schedule.ts';
-import type { ScheduleState } from '#core/schedules/schedule-decision.ts';
-import { surplusRuns } from '#core/schedules/ended-runs.ts';
-import { validateSchedule } from '#core/schedules/validate-schedule.ts';
-import { awaitsItsSchedule, runMetadata } from '#core/schedules/scheduled-run.ts';
+import { decideSchedule, withStarted } from '#core/runs/schedules/decide-schedule.ts';
+import type { ScheduleState } from '#core/runs/schedules/schedule-decision.ts';
+import { surplusRuns } from '#core/runs/schedules/ended-runs.ts';
+import { validateSchedule } from '#core/runs/schedules/validate-schedule.ts';
+import { awaitsItsSchedule, runMetadata } from '#core/runs/schedules/scheduled-run.ts';
 import { scheduleStatus } from '#operator/controllers/cron-workflow/schedule-status.ts';
 import { dueAtOf } from '#operator/forecast/schedule-forecasts.ts';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { Timing } from '#core/resources/schedules/timing.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
-import { zonedText } from '#core/schedules/time-text.ts';
-import { readTimetable, timeBefore, timesIn } from '#core/schedules/timetable.ts';
+import { zonedText } from '#core/runs/schedules/time-text.ts';
+import { readTimetable, timeBefore, timesIn } from '#core/runs/schedules/timetable.ts';
 
 const berlin = (line: string, more: Timing = {}): Timing => ({ cron: [line], timeZone: 'Europe/Berlin', ...more });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { translateBeat } from '#core/from-celery/beat/translate-beat.ts';
+import { translateBeat } from '#core/runs/from-celery/beat/translate-beat.ts';
 
 const daily = '<crontab: 30 7 * * * (m/h/dM/MY/d)>';
 

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { Charges } from '#core/cost/charges.ts';
+import { Charges } from '#core/reports/cost/charges.ts';
 import type { CronWorkflow } from '#core/resources/schedules/cron-workflow.ts';
-import { setClusterGauges, type ClusterObjects } from '#core/telemetry/cluster-gauges.ts';
-import { metricLabels, metrics } from '#core/telemetry/metrics.ts';
-import { setScheduleGauges } from '#core/telemetry/schedule-gauges.ts';
-import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
+import { setClusterGauges, type ClusterObjects } from '#core/reports/telemetry/cluster-gauges.ts';
+import { metricLabels, metrics } from '#core/reports/telemetry/metrics.ts';
+import { setScheduleGauges } from '#core/reports/telemetry/schedule-gauges.ts';
+import { setTroubleGauges } from '#core/reports/telemetry/trouble-gauges.ts';
 import { PrometheusMetrics } from '#io/telemetry/prometheus.ts';
 
 const nowMs = Date.parse('2026-01-01T00:10:00Z');

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { metrics, type MetricName } from '#core/telemetry/metrics.ts';
+import { metrics, type MetricName } from '#core/reports/telemetry/metrics.ts';
 import { readAlerts, readBoardQueries } from '../../support/metric-queries.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');

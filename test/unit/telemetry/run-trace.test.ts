@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { encodeTaskId, run48Of } from '#core/base/task-id.ts';
-import type { EndedSpan, Tracing } from '#core/telemetry/trace.ts';
+import type { EndedSpan, Tracing } from '#core/reports/telemetry/trace.ts';
 import type { RunSettings } from '#operator/engine/ports/run-settings.ts';
 import { RunTrace } from '#operator/engine/run/run-trace.ts';
 

@@ -10,7 +10,7 @@ import {
   traceAnnotationsOf,
   traceIdOf,
   traceRatioOf,
-} from '#core/telemetry/trace.ts';
+} from '#core/reports/telemetry/trace.ts';
 import { traceHeadersForCall } from '../../../sdk/client.ts';
 import { traceContextFor } from '#worker/tasks/calls/trace-context.ts';
 

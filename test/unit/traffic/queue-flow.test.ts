@@ -6,7 +6,7 @@ import {
   formatRate,
   oldestWaitingSince,
   type QueueFlow,
-} from '#core/traffic/queue-flow.ts';
+} from '#core/queues/traffic/queue-flow.ts';
 
 const readEveryMs = 250;
 

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { nextStartAfter, parseTrafficRules, encodeTrafficRules, startsWithin } from '#core/traffic/traffic-rules.ts';
+import {
+  nextStartAfter,
+  parseTrafficRules,
+  encodeTrafficRules,
+  startsWithin,
+} from '#core/queues/traffic/traffic-rules.ts';
 
 const fresh = { inFlight: 0, nextAtMs: 0 };
 

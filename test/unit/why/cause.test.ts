@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
-import type { CauseName } from '#core/why/why.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
+import type { CauseName } from '#core/reports/why/why.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { poolHealth, queueHealth } from '../../../dashboard/page/rows/queue-pool-health.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { queueRow } from '../../../dashboard/server/rows/queue-row.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { crashMessageOf } from '#core/why/pools/crash-message.ts';
+import { crashMessageOf } from '#core/reports/why/pools/crash-message.ts';
 
 const frames = '  File "/app/click/core.py", line 9, in main\n    rv = self.invoke(ctx)\n         ^^^^^^^^^^^^^^^^\n';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { StoredEjection } from '#core/attempts/ejection.ts';
+import type { StoredEjection } from '#core/tasks/attempts/ejection.ts';
 import type { PodEjection } from '#core/resources/worker-pool/ejection.ts';
-import { planScaleIn } from '#core/scaling/scale-in.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { planScaleIn } from '#core/pools/scaling/scale-in.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
 import type { KubeEventInput } from '#io/kube/event-recorder.ts';
 import { EjectionReporter } from '#operator/controllers/worker-pool/ejection-reporter.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import type { ObservedPool, ObservedQueue } from '#core/why/why.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import type { ObservedPool, ObservedQueue } from '#core/reports/why/why.ts';
 
 const metadata = { name: 'shop', namespace: 'ml' };
 const lastDecision = { replicas: 1, reason: 'HoldsCountdowns', at: '2026-01-01T00:00:00Z', inputs: {} };

@@ -1,7 +1,13 @@
 import { expect, test } from 'vitest';
-import { emptyCharge } from '#core/cost/charges.ts';
-import { packRunCost, runCostFromStatus, showRunCost, unpackRunCost, withCharges } from '#core/cost/run-cost.ts';
-import { stopDeadlineOf } from '#core/why/runs/interruptions.ts';
+import { emptyCharge } from '#core/reports/cost/charges.ts';
+import {
+  packRunCost,
+  runCostFromStatus,
+  showRunCost,
+  unpackRunCost,
+  withCharges,
+} from '#core/reports/cost/run-cost.ts';
+import { stopDeadlineOf } from '#core/reports/why/runs/interruptions.ts';
 
 test.for([
   { graceSeconds: 75, deadline: '2027-01-01T09:59:45Z' },

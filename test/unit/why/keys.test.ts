@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { showWhy } from '#cli/kubectl/runs/why-command.ts';
-import { busiestKeys } from '#core/queue-contents/waiting/busiest-keys.ts';
-import { showParked, shownKey, type ParkedFacts } from '#core/queue-contents/waiting/parked-facts.ts';
+import { busiestKeys } from '#core/queues/contents/waiting/busiest-keys.ts';
+import { showParked, shownKey, type ParkedFacts } from '#core/queues/contents/waiting/parked-facts.ts';
 import type { BacklogFields } from '#core/resources/queue-contents/backlog.ts';
 import type { QueuedTaskFields } from '#core/resources/queue-contents/queued-task.ts';
 import type { TaskAttemptFields } from '#core/resources/queue-contents/task-attempt.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { keyRuleWarnings } from '#core/why/queues/why-keys.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import { whyAttempt } from '#core/why/queues/why-unqueued-task.ts';
-import { whyWaitingTask } from '#core/why/queues/why-waiting-task.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { keyRuleWarnings } from '#core/reports/why/queues/why-keys.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import { whyAttempt } from '#core/reports/why/queues/why-unqueued-task.ts';
+import { whyWaitingTask } from '#core/reports/why/queues/why-waiting-task.ts';
 import { pool, queue, workflow } from '../../support/fixtures/why-objects.ts';
 import { listOf, performed } from '../cli/kubectl/fake-call.ts';
 

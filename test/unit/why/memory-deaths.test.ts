@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { trackWorker, type TrackedWorker } from '#core/attempts/aggregate/track-worker.ts';
-import type { AttemptEvent } from '#core/attempts/attempt-event.ts';
-import { decodeEventBatch } from '#core/attempts/event-batch.ts';
+import { trackWorker, type TrackedWorker } from '#core/tasks/attempts/aggregate/track-worker.ts';
+import type { AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import { decodeEventBatch } from '#core/tasks/attempts/event-batch.ts';
 import { diagnosesSchema } from '#core/resources/task-queue/diagnoses.ts';
-import { describeDiagnosis } from '#core/why/backlog/describe-diagnosis.ts';
-import { publishDiagnoses } from '#core/why/backlog/diagnoses-in-status.ts';
-import { memoryDeaths } from '#core/why/backlog/memory-deaths.ts';
-import { RecentAttempts } from '#core/why/backlog/recent-attempts.ts';
+import { describeDiagnosis } from '#core/reports/why/backlog/describe-diagnosis.ts';
+import { publishDiagnoses } from '#core/reports/why/backlog/diagnoses-in-status.ts';
+import { memoryDeaths } from '#core/reports/why/backlog/memory-deaths.ts';
+import { RecentAttempts } from '#core/reports/why/backlog/recent-attempts.ts';
 
 const cause = 'out of memory (limit 1000Mi)';
 const cluster = {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { retryPatchOf } from '#core/why/runs/next-round.ts';
+import { retryPatchOf } from '#core/reports/why/runs/next-round.ts';
 
 const startedAt = '2026-12-24T01:00:00Z';
 const after = (minutes: number): number => Date.parse(startedAt) + minutes * 60_000;

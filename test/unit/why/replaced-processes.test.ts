@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { mergeReplacedProcesses } from '#core/resources/worker-pool/replaced-processes.ts';
-import { describeReplacedProcesses } from '#core/why/pools/replaced-processes.ts';
-import type { ObservedPool } from '#core/why/why.ts';
+import { describeReplacedProcesses } from '#core/reports/why/pools/replaced-processes.ts';
+import type { ObservedPool } from '#core/reports/why/why.ts';
 
 const nowMs = Date.parse('2027-01-08T12:00:00Z');
 const gone = { pod: 'gpu-a', count: 2, task: 'embed', cudaError: 'CUDA_ERROR_ASSERT', at: '2027-01-08T09:00:00Z' };

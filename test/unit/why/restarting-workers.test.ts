@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import type { ObservedPool, ObservedQueue } from '#core/why/why.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import type { ObservedPool, ObservedQueue } from '#core/reports/why/why.ts';
 import { withRestarts } from '#operator/conditions/restarting-workers.ts';
 import { podFactsOf } from '#operator/observed/workers/pod-facts.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { warnOfSharedQueues } from '#cli/kubectl/init/init.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
 import { poolRow } from '../../../dashboard/server/rows/pool-row.ts';
 import { pool, queue } from '../../support/fixtures/why-objects.ts';
 import { listOf, performed } from '../cli/kubectl/fake-call.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
 import { at, condition, pool, queue, ready } from '../../support/fixtures/why-objects.ts';
 
 const onRabbit = [ready, condition('MessagesKept', 'Unknown', 'NoManagement')];

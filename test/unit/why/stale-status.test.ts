@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { describeMissingOperator, presencesOf } from '#core/resources/operator-heartbeat.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import { at, pool, queue, workflow } from '../../support/fixtures/why-objects.ts';
 
 const spec = { renewTime: at, leaseDurationSeconds: 45 };

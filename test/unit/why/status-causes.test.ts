@@ -1,14 +1,14 @@
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { causesField, conditionsSchema, type Condition } from '#core/resources/condition.ts';
-import { buildRouteTable, resolveQueue, type RouteRequest } from '#core/routing/route-table.ts';
-import { flattenWhy } from '#core/why/combine-explanations.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { reportGpuFaults } from '#core/why/pools/pool-gpus.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
-import { reportCause } from '#core/why/status-causes.ts';
-import type { Why } from '#core/why/why.ts';
+import { buildRouteTable, resolveQueue, type RouteRequest } from '#core/queues/routing/route-table.ts';
+import { flattenWhy } from '#core/reports/why/combine-explanations.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { reportGpuFaults } from '#core/reports/why/pools/pool-gpus.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
+import type { Why } from '#core/reports/why/why.ts';
 import { buildConditions } from '#operator/conditions/condition-list.ts';
 import type { PoolReadyFacts } from '#operator/conditions/pool-ready-facts.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';
@@ -53,7 +53,7 @@ test('no diagnosis takes a message or a sentence apart', () => {
       String.raw`${text}\??\.(?:startsWith|endsWith|indexOf|lastIndexOf)\(|\.(?:exec|test)\([^;]*${text}`,
     'i',
   );
-  const folders = ['core/why', 'core/releases', 'cli/kubectl/doctor', 'dashboard/page/rows'];
+  const folders = ['core/reports/why', 'core/pools/releases', 'cli/kubectl/doctor', 'dashboard/page/rows'];
   const files = globSync(folders.map((folder) => `${folder}/**/*.ts`));
   const lines = files.flatMap((file) =>
     readFileSync(file, 'utf8')
@@ -63,7 +63,7 @@ test('no diagnosis takes a message or a sentence apart', () => {
   // This one shortens a sentence that `why` has just built, and no command depends on it.
   const ofStatus = lines.filter((line) => !line.includes('constraint.sentence.split('));
   expect(files.length).toBeGreaterThan(50);
-  expect(ofStatus, 'store a cause instead: see core/why/status-causes.ts').toEqual([]);
+  expect(ofStatus, 'store a cause instead: see core/reports/why/status-causes.ts').toEqual([]);
 });
 
 describe('the command for the condition that the operator writes comes from its causes', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import type { ObservedPool, ObservedQueue } from '#core/why/why.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import type { ObservedPool, ObservedQueue } from '#core/reports/why/why.ts';
 
 /** A pool of at most two pods with eight slots each. Each ready pod runs a suspect. */
 function explain(replicas: number, readyReplicas: number, waiting = 2) {

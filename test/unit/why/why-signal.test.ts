@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 
 const since = '2027-01-31T08:00:00Z';
 const wait = { signal: 'sign-off', step: 2, path: 'spec.chain[1]', since };

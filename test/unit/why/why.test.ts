@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { whyQueue } from '#core/why/queues/why-queue.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
-import { reportCause } from '#core/why/status-causes.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
+import { reportCause } from '#core/reports/why/status-causes.ts';
 import { at, condition, pool, queue, ready, workflow } from '../../support/fixtures/why-objects.ts';
 
 const small = pool('gpu', {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { HistorySample } from '#core/worker-driven-runs/history-sample.ts';
+import { HistorySample } from '#core/runs/worker-driven/history-sample.ts';
 
 /** How many of so many successes in one second are recorded. */
 function recorded(sample: HistorySample, second: number, count: number, kind = 'uploads'): number {

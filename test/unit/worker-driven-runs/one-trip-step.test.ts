@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { endsInOneTrip, type StepFacts } from '#core/worker-driven-runs/one-trip-step.ts';
+import { endsInOneTrip, type StepFacts } from '#core/runs/worker-driven/one-trip-step.ts';
 
 const path = new URL('../../support/fixtures/one-trip-steps.json', import.meta.url);
 const cases = JSON.parse(readFileSync(path, 'utf8')) as { title: string; facts: StepFacts; endsInOneTrip: boolean }[];

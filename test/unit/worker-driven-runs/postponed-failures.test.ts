@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RecordedClaim, RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import type { RecordedClaim, RunRecord } from '#core/runs/worker-driven/run-record.ts';
 import type { BacklogEntry, RecordPoll } from '#io/worker-driven-runs/record-store.ts';
 import type { AuditScope } from '#operator/worker-driven-runs/audit-scope.ts';
 import { PostponedFailures } from '#operator/worker-driven-runs/postponed-failures.ts';

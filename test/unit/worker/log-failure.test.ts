@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { logTaskFailure } from '#worker/runtime/reporting/log-failure.ts';
 import type { CallHost, TaskRequest } from '#worker/tasks/calls/call.ts';
 import { registryOf } from '#worker/tasks/registry.ts';

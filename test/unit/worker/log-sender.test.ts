@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { logLimits, type StoredLog, type LogState } from '#core/logs/stored-log.ts';
+import { logLimits, type StoredLog, type LogState } from '#core/tasks/logs/stored-log.ts';
 import { LogSender } from '#worker/logs/log-sender.ts';
 
 function logOf(id: string, state: LogState, text: string): StoredLog {

@@ -4,7 +4,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { maxDeathsHeader } from '#core/celery/task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { TaskExecutor } from '#worker/runtime/task-executor.ts';

@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { stateCopiesOf } from '#core/execution/state-copies.ts';
+import { stateCopiesOf } from '#core/tasks/execution/state-copies.ts';
 import { PrimaryWatcher, type PrimaryWatcherPorts } from '../../../worker-image/runtime/primary-watcher.ts';
 import { ManualClock } from '../../support/fixtures/manual-clock.ts';
 

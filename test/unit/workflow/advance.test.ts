@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
-import { advance, type AdvanceRequest, type Publish, type StoredRun } from '#core/workflow/state/advance.ts';
-import { restore } from '#core/workflow/recovery/restore.ts';
-import { readSlot, slotBytes, withSlots, type Slot, type SlotState } from '#core/workflow/state/slots.ts';
+import { advance, type AdvanceRequest, type Publish, type StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { restore } from '#core/runs/workflow/recovery/restore.ts';
+import { readSlot, slotBytes, withSlots, type Slot, type SlotState } from '#core/runs/workflow/state/slots.ts';
 
 const json = (text: string): JsonText => text as JsonText;
 const slot = (state: SlotState): Slot => ({ state, lost: 0, carried: false, attempt: 0, atTicks: 9 });

@@ -6,7 +6,7 @@ import {
   shareFairly,
   unclaimedOf,
   type BackpressureFacts,
-} from '#core/workflow/decide/backpressure.ts';
+} from '#core/runs/workflow/decide/backpressure.ts';
 
 const idle: BackpressureFacts = { slots: 10, inFlight: 0, recentlyEnded: 0 };
 

@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
-import { decodeCheckpoint, encodeCheckpoint, type CheckpointSource } from '#core/workflow/recovery/checkpoint.ts';
-import { encodeGroups } from '#core/workflow/state/item-groups.ts';
-import { cachedFlag } from '#core/workflow/state/slots.ts';
+import { decodeCheckpoint, encodeCheckpoint, type CheckpointSource } from '#core/runs/workflow/recovery/checkpoint.ts';
+import { encodeGroups } from '#core/runs/workflow/state/item-groups.ts';
+import { cachedFlag } from '#core/runs/workflow/state/slots.ts';
 
 const uid = '5f0c8d6e-1111-4222-8333-444455556666';
 const succeeded = 16;

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { Clearable } from '#core/celery/headers/continuation-placeholders.ts';
-import { decide } from '#core/workflow/decide/decide.ts';
-import type { RunView } from '#core/workflow/evaluate/run-view.ts';
-import { describeEndedChains } from '#core/workflow/status/summary.ts';
-import { valueOf } from '#core/workflow/values/value.ts';
+import { decide } from '#core/runs/workflow/decide/decide.ts';
+import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { describeEndedChains } from '#core/runs/workflow/status/summary.ts';
+import { valueOf } from '#core/runs/workflow/values/value.ts';
 import { aRunView } from '../../support/runs/run-view.ts';
 
 const sent = { stop: [{ state: 'Published' as const }] };

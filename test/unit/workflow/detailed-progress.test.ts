@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { AttemptReport } from '#core/workflow/decide/observation.ts';
-import { detailedProgress } from '#core/workflow/status/status.ts';
-import { summarise } from '#core/workflow/status/summary.ts';
+import type { AttemptReport } from '#core/runs/workflow/decide/observation.ts';
+import { detailedProgress } from '#core/runs/workflow/status/status.ts';
+import { summarise } from '#core/runs/workflow/status/summary.ts';
 import { aRunView } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
-import { briefFailure, engineFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { displayError, displayErrorText } from '#core/workflow/state/display-error.ts';
+import { briefFailure, engineFailure, type Failure } from '#core/runs/workflow/state/failure.ts';
+import { displayError, displayErrorText } from '#core/runs/workflow/state/display-error.ts';
 
 function raised(module: string, type: string, ...args: readonly unknown[]): Failure {
   return { exc: stringifyJson({ exc_type: type, exc_message: args, exc_module: module }), traceback: nullText };

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { routingRepresentativesOf } from '#core/canvas/routing-representatives.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { stepAt } from '#core/canvas/plan.ts';
-import { routingClassOf, stepOfRoutingClass } from '#core/workflow/evaluate/routing-class.ts';
-import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
-import { initialState } from '#core/workflow/state/initial-state.ts';
-import { withSlots } from '#core/workflow/state/slots.ts';
+import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { stepAt } from '#core/runs/canvas/plan.ts';
+import { routingClassOf, stepOfRoutingClass } from '#core/runs/workflow/evaluate/routing-class.ts';
+import { evaluate } from '#core/runs/workflow/evaluate/evaluate.ts';
+import { initialState } from '#core/runs/workflow/state/initial-state.ts';
+import { withSlots } from '#core/runs/workflow/state/slots.ts';
 
 const escalated = { task: 'a', retry: { escalateTo: 'large' } };
 const plan = planOf(normalise({ group: [escalated, { task: 'a', retry: {} }, escalated] }));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { DueTasks } from '#core/workflow/evaluate/due-tasks.ts';
+import { DueTasks } from '#core/runs/workflow/evaluate/due-tasks.ts';
 
 test("the operator keeps at most a thousand of a run's ready tasks for each queue in its list to send, but counts them all", () => {
   const due = new DueTasks();

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
-import type { Cancelled } from '#core/workflow/state/advance.ts';
-import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
-import { initialState } from '#core/workflow/state/initial-state.ts';
-import { withSlots, type SlotState } from '#core/workflow/state/slots.ts';
+import type { Cancelled } from '#core/runs/workflow/state/advance.ts';
+import { evaluate } from '#core/runs/workflow/evaluate/evaluate.ts';
+import { initialState } from '#core/runs/workflow/state/initial-state.ts';
+import { withSlots, type SlotState } from '#core/runs/workflow/state/slots.ts';
 
 const t = (task: string, given: object = {}) => ({ task, ...given });
 

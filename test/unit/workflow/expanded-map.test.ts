@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { owningMap, stepMemberOfSlot, slotIndexWithin } from '#core/workflow/state/expanded-map.ts';
+import { owningMap, stepMemberOfSlot, slotIndexWithin } from '#core/runs/workflow/state/expanded-map.ts';
 
 /** A plan of 12 steps: a map at 2 whose `each` has three steps, one at 7 whose `each` is a task. */
 const maps = new Map([

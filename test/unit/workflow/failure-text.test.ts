@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { StepFailure } from '#core/resources/workflow/workflow-status.ts';
-import { describeStepFailure } from '#core/workflow/status/failure-text.ts';
+import { describeStepFailure } from '#core/runs/workflow/status/failure-text.ts';
 
 const at = { step: 1, path: 'spec.chain[0]', task: 'load' };
 

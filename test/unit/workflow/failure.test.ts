@@ -6,7 +6,7 @@ import {
   engineFailure,
   isEngineFailure,
   readError,
-} from '#core/workflow/state/failure.ts';
+} from '#core/runs/workflow/state/failure.ts';
 
 const long = 'x'.repeat(20_000);
 const ofWorker = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { selectResultsToKeep } from '#core/workflow/retention/final-results.ts';
+import { selectResultsToKeep } from '#core/runs/workflow/retention/final-results.ts';
 
 const mebibyte = 1024 * 1024;
 const gibibyte = 1024 * mebibyte;

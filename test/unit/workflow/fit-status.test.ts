@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { limits } from '#core/base/limits.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { fitStatus } from '#core/workflow/status/fit-status.ts';
+import { fitStatus } from '#core/runs/workflow/status/fit-status.ts';
 
 const long = 'ü'.repeat(500);
 const steps = Array.from({ length: 100 }, (_, id) => ({ id, path: long, task: long, state: 'Waiting' }));

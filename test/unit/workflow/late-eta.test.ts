@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { lateEtaError } from '#core/workflow/decide/late-eta.ts';
-import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
-import { encodeSlot, maxTicks, plainSlot } from '#core/workflow/state/slots.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { lateEtaError } from '#core/runs/workflow/decide/late-eta.ts';
+import { evaluate } from '#core/runs/workflow/evaluate/evaluate.ts';
+import { encodeSlot, maxTicks, plainSlot } from '#core/runs/workflow/state/slots.ts';
 import { aRunView } from '../../support/runs/run-view.ts';
 
 const createdAtMs = Date.parse('2027-01-01T00:00:00Z');

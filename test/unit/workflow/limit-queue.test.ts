@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { readRunArguments } from '#core/from-celery/options/run-arguments.ts';
-import { resolveTemplate } from '#core/resources/templates/resolve-template.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import { readRunArguments } from '#core/runs/from-celery/options/run-arguments.ts';
+import { resolveTemplate } from '#core/runs/templates/resolve-template.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { summariseProblems } from '#core/resources/validation/spec-problem.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { limitUsesOf, whyLimited } from '#core/why/runs/why-limit.ts';
+import { limitUsesOf, whyLimited } from '#core/reports/why/runs/why-limit.ts';
 import {
   contenderOf,
   decideLimit,
@@ -14,8 +14,8 @@ import {
   parsePermit,
   permitOf,
   ticketOf,
-} from '#core/workflow/admission/limit-queue.ts';
-import { endNeverStarted } from '#core/workflow/status/never-started.ts';
+} from '#core/runs/workflow/admission/limit-queue.ts';
+import { endNeverStarted } from '#core/runs/workflow/status/never-started.ts';
 
 const home = { connection: 'arpeggio', runId: 'r' };
 const started = { status: { home, startedAt: '2027-01-01T00:00:00Z' } };

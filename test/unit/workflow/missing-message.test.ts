@@ -3,7 +3,7 @@ import {
   classifyMissingMessage,
   type UnheldMessage,
   type MissingMessageVerdict,
-} from '#core/workflow/decide/missing-message.ts';
+} from '#core/runs/workflow/decide/missing-message.ts';
 
 interface Row {
   readonly why: string;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { endNeverStarted } from '#core/workflow/status/never-started.ts';
+import { endNeverStarted } from '#core/runs/workflow/status/never-started.ts';
 
 const why = { reason: 'NoQueue', message: 'spec: no TaskQueue takes task add' } as const;
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { newRoundSlots, nextRoundAt } from '#core/workflow/recovery/new-round.ts';
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import { newRoundSlots, nextRoundAt } from '#core/runs/workflow/recovery/new-round.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { aRunView, type MemberState, type RunViewOptions } from '../../support/runs/run-view.ts';
 
 const ok: MemberState = { state: 'Succeeded', kept: '1' };

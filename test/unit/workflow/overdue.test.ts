@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { maxTicks } from '#core/workflow/state/slots.ts';
-import { overdueAttempts } from '#core/workflow/status/overdue.ts';
+import { maxTicks } from '#core/runs/workflow/state/slots.ts';
+import { overdueAttempts } from '#core/runs/workflow/status/overdue.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const published: MemberState = { state: 'Published', atTicks: 1_000 };

@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import { decide } from '#core/workflow/decide/decide.ts';
-import { engineFailure } from '#core/workflow/state/failure.ts';
-import type { Observation } from '#core/workflow/decide/observation.ts';
-import { recordOf } from '#core/workflow/decide/task-transitions.ts';
-import { initialState } from '#core/workflow/state/initial-state.ts';
-import { readSlot, withSlots, type Slot } from '#core/workflow/state/slots.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import { decide } from '#core/runs/workflow/decide/decide.ts';
+import { engineFailure } from '#core/runs/workflow/state/failure.ts';
+import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import { recordOf } from '#core/runs/workflow/decide/task-transitions.ts';
+import { initialState } from '#core/runs/workflow/state/initial-state.ts';
+import { readSlot, withSlots, type Slot } from '#core/runs/workflow/state/slots.ts';
 
 const plan = planOf(normalise({ chain: [{ task: 'a' }, { task: 'b', immutable: true }] }));
 const failure = engineFailure('ResultLost', 'no');

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
-import type { RetryPolicy } from '#core/canvas/element.ts';
+import type { RetryPolicy } from '#core/runs/canvas/element.ts';
 import { celeryException, encodeException } from '#core/celery/results/exception.ts';
 import { describePoison } from '#core/celery/poison.ts';
-import { engineFailure, type Failure } from '#core/workflow/state/failure.ts';
-import { escalatesAfterDeath, shouldRetry } from '#core/workflow/decide/retry-policy.ts';
+import { engineFailure, type Failure } from '#core/runs/workflow/state/failure.ts';
+import { escalatesAfterDeath, shouldRetry } from '#core/runs/workflow/decide/retry-policy.ts';
 
 function raised(type: string, module = 'builtins', bases: readonly string[] = [], message = 'no'): Failure {
   const messageText = JSON.stringify([message]) as JsonText;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { RunAdmission } from '#core/workflow/admission/run-admission.ts';
-import { estimateWorkflowMemory } from '#core/workflow/admission/memory-estimate.ts';
+import { RunAdmission } from '#core/runs/workflow/admission/run-admission.ts';
+import { estimateWorkflowMemory } from '#core/runs/workflow/admission/memory-estimate.ts';
 
 /** The first letter of a run is its line. */
 function admission(allBytes: number, maxGuaranteedBytes = 0) {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { jsonIn } from '#core/base/json-fields.ts';
-import { valueOfTyped } from '#core/workflow/signals/signal-request.ts';
+import { valueOfTyped } from '#core/runs/workflow/signals/signal-request.ts';
 
 test.each([
   { text: 'approve', type: undefined, value: 'approve' },

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseJson } from '#core/base/json-text.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
-import { frozenSpecText } from '#core/workflow/publish/digest.ts';
+import { frozenSpecText } from '#core/runs/workflow/publish/digest.ts';
 import {
   encodeSlot,
   hasEnded,
@@ -13,7 +13,7 @@ import {
   ticksAfter,
   withSlots,
   type SlotState,
-} from '#core/workflow/state/slots.ts';
+} from '#core/runs/workflow/state/slots.ts';
 
 const states = Object.keys(slotStates) as SlotState[];
 const anySlot = fc.record({

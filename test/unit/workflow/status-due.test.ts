@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { reportDueMs, statusDue } from '#core/workflow/status/status-due.ts';
+import { reportDueMs, statusDue } from '#core/runs/workflow/status/status-due.ts';
 import { condition } from '../../support/fixtures/why-objects.ts';
 
 const running: WorkflowStatus = {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { engineFailure, encodeFailure } from '#core/workflow/state/failure.ts';
-import { summarise } from '#core/workflow/status/summary.ts';
+import { engineFailure, encodeFailure } from '#core/runs/workflow/state/failure.ts';
+import { summarise } from '#core/runs/workflow/status/summary.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };

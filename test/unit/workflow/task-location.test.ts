@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
-import { decodeFailure, encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
-import { observeResult } from '#core/workflow/decide/observe-result.ts';
-import { summarise } from '#core/workflow/status/summary.ts';
-import { workerFieldsOf, withTaskLocations, type WorkersBySlot } from '#core/workflow/status/task-locations.ts';
+import { decodeFailure, encodeFailure, engineFailure } from '#core/runs/workflow/state/failure.ts';
+import { observeResult } from '#core/runs/workflow/decide/observe-result.ts';
+import { summarise } from '#core/runs/workflow/status/summary.ts';
+import { workerFieldsOf, withTaskLocations, type WorkersBySlot } from '#core/runs/workflow/status/task-locations.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };

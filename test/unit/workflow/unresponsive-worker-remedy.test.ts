@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { unresponsiveWorkerCause } from '#core/why/runs/unresponsive-worker.ts';
+import { unresponsiveWorkerCause } from '#core/reports/why/runs/unresponsive-worker.ts';
 
 const worker = { path: 'spec', pod: 'w-1', node: 'n', since: '2027-01-01T00:00:00Z' };
 

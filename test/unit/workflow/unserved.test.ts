@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { statusOf } from '#core/workflow/status/status.ts';
+import { statusOf } from '#core/runs/workflow/status/status.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };

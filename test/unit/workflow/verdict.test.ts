@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { encodeFailure, engineFailure } from '#core/workflow/state/failure.ts';
-import { summarise } from '#core/workflow/status/summary.ts';
-import { verdictOf } from '#core/workflow/status/verdict.ts';
-import type { Cancelled } from '#core/workflow/state/advance.ts';
+import { encodeFailure, engineFailure } from '#core/runs/workflow/state/failure.ts';
+import { summarise } from '#core/runs/workflow/status/summary.ts';
+import { verdictOf } from '#core/runs/workflow/status/verdict.ts';
+import type { Cancelled } from '#core/runs/workflow/state/advance.ts';
 import { aRunView, type MemberState } from '../../support/runs/run-view.ts';
 
 const identity = { uid: 'aaaaaaaa-bbbb-4000-8000-000000000000', run48: 'aaaaaaaabbbb', round: 0, roundsAt: [] };

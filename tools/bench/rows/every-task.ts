@@ -1,6 +1,6 @@
 // Benchmark row `every-task`: the cost of recording every task attempt. It writes and aggregates a million attempt
 // events, and measures the CPU time, the memory in Redis, and the time to query them.
-import { bucketsSince } from '#core/attempts/show/show-summary.ts';
+import { bucketsSince } from '#core/tasks/attempts/show/show-summary.ts';
 import { attemptRings, searchRing } from '#io/attempts/find-attempts.ts';
 import { AttemptStatsStore } from '#io/attempts/attempt-stats-store.ts';
 import { seedAttempts } from '../seed-attempts.ts';

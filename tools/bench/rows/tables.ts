@@ -9,8 +9,8 @@ import {
   maxComparedRuns,
   plotOf,
   type ComparedRun,
-} from '#core/comparison/run-table.ts';
-import { sortValueRows, type ValueTable } from '#core/comparison/value-table.ts';
+} from '#core/reports/run-table.ts';
+import { sortValueRows, type ValueTable } from '#core/reports/value-table.ts';
 import { addPastRuns, type NewPastRun } from '#io/history/redis/redis-history.ts';
 import { resultsOf } from '../../../test/support/redis/clients.ts';
 import { startTestDataApi } from '../../../test/support/data-api.ts';

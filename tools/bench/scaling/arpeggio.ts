@@ -1,9 +1,9 @@
 // Connects the operator's own scaling decision to the model of a pool. The decision gets what the operator observes:
 // queue depths, the ages of pods, and the totals that workers report with their leases. It never sees the trace.
 import { defined } from '#core/base/defined.ts';
-import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/scaling/decide-pool-size.ts';
-import type { SizeFacts } from '#core/scaling/size-facts.ts';
-import { addWork, meanTaskMs, workSince, type WorkDone } from '#core/scaling/task-time.ts';
+import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/pools/scaling/decide-pool-size.ts';
+import type { SizeFacts } from '#core/pools/scaling/size-facts.ts';
+import { addWork, meanTaskMs, workSince, type WorkDone } from '#core/pools/scaling/task-time.ts';
 import type { ModelPool } from './model-pool.ts';
 import { maxPods, nextPollMs, type Autoscaler, type Scenario } from './replay.ts';
 

@@ -1,6 +1,6 @@
 // A model of one queue and its pods on a virtual clock. Tasks begin in order of arrival, and a pod costs from its
 // creation until its removal. Starting pods are removed first, then idle ones, and a busy one after its tasks.
-import type { WorkDone } from '#core/scaling/task-time.ts';
+import type { WorkDone } from '#core/pools/scaling/task-time.ts';
 import type { Trace } from './trace.ts';
 import { WorkerLease } from './worker-lease.ts';
 

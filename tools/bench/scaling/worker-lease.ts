@@ -1,5 +1,5 @@
 // A model of a worker's lease, which reports its work every two seconds, counted from the worker's own start.
-import type { WorkDone } from '#core/scaling/task-time.ts';
+import type { WorkDone } from '#core/pools/scaling/task-time.ts';
 
 const renewalIntervalMs = 2_000;
 

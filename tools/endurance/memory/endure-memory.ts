@@ -80,7 +80,7 @@ async function load(bench: Bench, minutes: number): Promise<boolean> {
   const unknown = new Set(readings.flatMap(({ keys }) => keys.flatMap(({ key, family }) => (family ? [] : key))));
   const faults = [
     ...(sumOf('wrong') > 0 ? [`${sumOf('wrong')} of ${sumOf('sent')} calls did not end as they should`] : []),
-    ...[...unknown].slice(0, 10).map((key) => `the key ${key} is in no family of core/redis-keys/`),
+    ...[...unknown].slice(0, 10).map((key) => `the key ${key} is in no family of core/connection/redis-keys/`),
     ...growthFaults(readings, minutes),
   ];
   for (const fault of faults) console.log(`✘ ${fault}`);

@@ -6,7 +6,7 @@ import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { isSuspicionCleared } from '#core/celery/headers/suspicion.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
-import type { WorkReport } from '#core/scaling/task-time.ts';
+import type { WorkReport } from '#core/pools/scaling/task-time.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { workerTagPrefix } from '#io/brokers/delivery-tag.ts';
 import { messageId, messagePriority } from '#io/brokers/message-text.ts';

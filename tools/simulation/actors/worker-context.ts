@@ -1,6 +1,6 @@
 // The settings of a simulated worker, and the context that it gets from its world: the fake servers, and the hooks
 // through which the checkers observe it.
-import type { ClaimVerdict } from '#core/worker-driven-runs/step-claim.ts';
+import type { ClaimVerdict } from '#core/runs/worker-driven/step-claim.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import type { Faults } from '../kernel/faults.ts';

@@ -4,12 +4,12 @@ import { defined } from '#core/base/defined.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { decodeString } from '#core/celery/signature.ts';
-import { encodeMergedOutcome } from '#core/execution/merged-outcome.ts';
+import { encodeMergedOutcome } from '#core/tasks/execution/merged-outcome.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { decodeTaskMessage } from '#core/celery/decode-task-message.ts';
 import { markUnknownTask } from '#core/celery/headers/unknown-since.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { settle, celeryError } from '#core/execution/settle.ts';
+import { settle, celeryError } from '#core/tasks/execution/settle.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import {
   expiryNowMs,

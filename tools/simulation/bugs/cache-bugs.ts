@@ -1,4 +1,4 @@
-import { Grouping } from '#core/workflow/state/item-groups.ts';
+import { Grouping } from '#core/runs/workflow/state/item-groups.ts';
 import type { CacheStore } from '#io/cache/cache-store.ts';
 import { MemoryCacheStore } from '#io/cache/memory/memory-cache-store.ts';
 import { ItemSorter } from '#operator/engine/cache/item-sorter.ts';

@@ -1,4 +1,4 @@
-import type { AdvanceResponse, AdvanceRequest } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse, AdvanceRequest } from '#core/runs/workflow/state/advance.ts';
 import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import type { Lease } from '#io/kube/lease.ts';
 import type { KubeObject } from '#io/kube/object.ts';

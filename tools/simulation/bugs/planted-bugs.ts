@@ -3,7 +3,7 @@
 import { decodeTaskId, encodeTaskId } from '#core/base/task-id.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { JsonText } from '#core/base/json-text.ts';
-import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/runs/workflow/state/advance.ts';
 import type { ResultListener, ResultStore } from '#io/results/result-store.ts';
 import type { RunKey, RunStore } from '#io/runs/run-store.ts';
 import { decodeOutboxEntry, type OutboxEntry } from '#io/brokers/outbox-entry.ts';

@@ -1,5 +1,5 @@
 import { isoOf } from '#core/base/iso-date.ts';
-import type { PodSize } from '#core/cost/pod-account.ts';
+import type { PodSize } from '#core/reports/cost/pod-account.ts';
 import { apiVersion } from '#core/resources/api-group.ts';
 import { selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';

@@ -2,7 +2,7 @@
 // operator aggregates their attempt events under faults. At the end, the charged costs are compared with what really
 // ran.
 import { isoOf } from '#core/base/iso-date.ts';
-import { dayOf } from '#core/cost/cost-limits.ts';
+import { dayOf } from '#core/reports/cost/cost-limits.ts';
 import { CostStore } from '#io/cost/cost-store.ts';
 import { Actor } from '../kernel/actor.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';

@@ -1,6 +1,6 @@
 // Planted bugs, which the simulation must detect, in keyed queues (`perKey`, `unique`) and in how pools scale for them.
 // Most patch a method of the in-memory implementation.
-import type { KeyRules } from '#core/traffic/key-rules.ts';
+import type { KeyRules } from '#core/queues/traffic/key-rules.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import { MemoryDeduplication } from '../memory-keyed-queues/memory-deduplication.ts';
 import { MemoryKeyQueues } from '../memory-keyed-queues/memory-key-queues.ts';

@@ -1,6 +1,6 @@
 // The types and sorted-set helpers that the in-memory port of keyed queues shares. The port mirrors the Lua scripts in
 // `io/brokers/keyed-queues/`, so that the simulation needs no Redis.
-import type { KeyRules } from '#core/traffic/key-rules.ts';
+import type { KeyRules } from '#core/queues/traffic/key-rules.ts';
 import type { ParsedMessage } from './read-message.ts';
 
 /** A score is `rank * RANK` plus a sequence number, so that it sorts by priority and then by arrival. */

@@ -1,6 +1,6 @@
 // An in-memory port of `unique.lua` for the simulation. It groups equal calls of a keyed queue: the primary call runs,
 // and its duplicates (`merged`) get its outcome. Change it together with the Lua, which explains the design.
-import type { UniqueRule } from '#core/traffic/key-rules.ts';
+import type { UniqueRule } from '#core/queues/traffic/key-rules.ts';
 import { dueIn, RANK, type ParkedEntry, type KeyQueueContext } from './key-queue-state.ts';
 import type { MemoryRoundRobin, Permit } from './memory-round-robin.ts';
 import { behindHeader, withHeader, type ParsedMessage } from './read-message.ts';

@@ -2,7 +2,7 @@
 // to workers. `test/conformance/keyed-queues/keyed-queues-differential.test.ts` compares it with the Lua, so change both together.
 import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { prioritySteps, queueKey } from '#core/celery/queue-key.ts';
-import type { KeyRules } from '#core/traffic/key-rules.ts';
+import type { KeyRules } from '#core/queues/traffic/key-rules.ts';
 import type { KeyQueuesReading } from '#io/brokers/keyed-queues/key-queues.ts';
 import { sortedByScore, RANK, type ParkedEntry, type KeyQueueContext } from './key-queue-state.ts';
 import { MemoryDeduplication } from './memory-deduplication.ts';

@@ -1,6 +1,6 @@
 // An in-memory port of `round-robin.lua` for the simulation. It serves the keys of a keyed queue round-robin, and
 // enforces the concurrency and rate limit of each key. Change it together with the Lua, which explains the design.
-import { burstOf } from '#core/traffic/traffic-rules.ts';
+import { burstOf } from '#core/queues/traffic/traffic-rules.ts';
 import { dueIn, RANK, rankOf, type ParkedEntry, type KeyQueueContext } from './key-queue-state.ts';
 import { noKey } from './read-message.ts';
 import { firstEntry, lowerScore, type RoundRobinEntry, type RoundRobinSet } from './round-robin-entries.ts';

@@ -6,7 +6,7 @@ import { decodeTaskId } from '#core/base/task-id.ts';
 import { mergedHeader, uniqueHeader } from '#core/celery/headers/merged-call.ts';
 import { unstartedHeader, yieldedHeader } from '#core/celery/headers/redelivery.ts';
 import { deathsHeader } from '#core/celery/task-message.ts';
-import type { KeyPath, KeyRules, UniqueRule } from '#core/traffic/key-rules.ts';
+import type { KeyPath, KeyRules, UniqueRule } from '#core/queues/traffic/key-rules.ts';
 
 export const noKey = '';
 export const behindHeader = 'arpeggio_behind';

@@ -4,10 +4,10 @@
 import { stringifyJson } from '#core/base/json-text.ts';
 import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { mergedHeader } from '#core/celery/headers/merged-call.ts';
-import { type StoredRun, discardsOf } from '#core/workflow/state/advance.ts';
-import type { RestoreRequest } from '#core/workflow/recovery/restore.ts';
-import { slotOf } from '#core/workflow/state/layout.ts';
-import { hasEnded, isInFlight, readSlot, slotBytes, slotStateAt, type Slot } from '#core/workflow/state/slots.ts';
+import { type StoredRun, discardsOf } from '#core/runs/workflow/state/advance.ts';
+import type { RestoreRequest } from '#core/runs/workflow/recovery/restore.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
+import { hasEnded, isInFlight, readSlot, slotBytes, slotStateAt, type Slot } from '#core/runs/workflow/state/slots.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';

@@ -1,14 +1,14 @@
 // The oracle's record of one simulated Workflow: its canvas, what the user requested, and every message, execution and
 // data loss that was observed. The checkers read it.
 import { epochMs } from '../kernel/timeline.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import type { Plan } from '#core/canvas/plan.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
 import { parseJson, type JsonText } from '#core/base/json-text.ts';
-import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
-import { decodeCheckpoint } from '#core/workflow/recovery/checkpoint.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
-import { parseWorkflowSpec } from '#core/resources/validation/parse-workflow-spec.ts';
+import type { AdvanceRequest, StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { decodeCheckpoint } from '#core/runs/workflow/recovery/checkpoint.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
+import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import { everyElement, tasksOf, type Canvas, type Element, type Task } from '../canvas/canvas.ts';
 import { defaultQueueName } from '../queue-names.ts';
 import { specText } from '../canvas/spec-text.ts';

@@ -1,4 +1,4 @@
-import { completeMoves, noPartitions } from '#core/partitions/partitions.ts';
+import { completeMoves, noPartitions } from '#core/resources/partitions.ts';
 import { SharedLease } from '#io/kube/shared-lease.ts';
 import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import type { PlantedBug } from '../bugs/planted-bug.ts';

@@ -1,4 +1,4 @@
-import type { SizeFacts } from '#core/scaling/size-facts.ts';
+import type { SizeFacts } from '#core/pools/scaling/size-facts.ts';
 import { PoolSizer } from '#operator/controllers/worker-pool/pool-sizer.ts';
 import { patchMethod } from '../bugs/patch-method.ts';
 

@@ -1,6 +1,6 @@
 // The parts that a WorkerPool adds to a simulated world: its Kubernetes objects, the cluster that runs its pods, a user
 // who edits it, the readings of queue depths, and the checkers of scaling.
-import { SOON_MS } from '#core/scaling/starting-soon.ts';
+import { SOON_MS } from '#core/pools/scaling/starting-soon.ts';
 import type { InFlightCount } from '#io/brokers/broker-depths.ts';
 import { parseTag } from '#io/brokers/delivery-tag.ts';
 import { messageId } from '#io/brokers/message-text.ts';

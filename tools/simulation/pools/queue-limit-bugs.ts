@@ -1,5 +1,5 @@
 import { MemoryTraffic } from '#io/brokers/memory/memory-traffic.ts';
-import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { DepthReader } from '#operator/maintenance/depths/depth-reader.ts';
 import type { PlantedBug } from '../bugs/planted-bug.ts';
 import type { SwarmConfig } from '../world-config/swarm-config.ts';

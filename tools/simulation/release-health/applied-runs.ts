@@ -1,8 +1,8 @@
 // The applied runs in a world of `release-world.ts`, with the default of `waitForRelease` and the product's decisions.
 // A run is a chain. Each of its steps takes a second on any pod that takes tasks, and does not occupy it.
-import { releasesBefore } from '#core/release-health/release-history.ts';
-import type { PoolReleases } from '#core/releases/older-pods.ts';
-import { judgeReleases, withNewReleases } from '#core/releases/release-wait.ts';
+import { releasesBefore } from '#core/pools/releases/release-history.ts';
+import type { PoolReleases } from '#core/pools/releases/older-pods.ts';
+import { judgeReleases, withNewReleases } from '#core/pools/releases/release-wait.ts';
 import type { AwaitedRelease } from '#core/resources/workflow/releases.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';
 import { epochMs } from '../kernel/timeline.ts';

@@ -1,5 +1,5 @@
 // A pool in a world of `release-world.ts`: the product's `ReleaseGuard`, and a model of its Deployment and pods.
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { ReleaseGuard } from '#operator/controllers/worker-pool/release-guard.ts';
 import type { PoolOutcomes } from '#operator/observed/releases/pool-outcomes.ts';

@@ -1,8 +1,8 @@
 // A simulated world that tests the verdicts on releases. The pools of one queue get releases while tasks fail at random,
 // and outages and bad input come and go. The operator's part is the product's: the stored counts, `PoolOutcomes` and
 // `ReleaseGuard`. The Deployments and the workers are a model with steps of a quarter second.
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
-import { withAttempts, type TaskProfile } from '#core/attempts/aggregate/task-profile.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
+import { withAttempts, type TaskProfile } from '#core/tasks/attempts/aggregate/task-profile.ts';
 import { PoolOutcomes } from '#operator/observed/releases/pool-outcomes.ts';
 import { SeededRandom } from '../kernel/seeded-random.ts';
 import { epochMs } from '../kernel/timeline.ts';

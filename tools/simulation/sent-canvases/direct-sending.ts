@@ -2,7 +2,7 @@
 // the same order as `sdk/broker/direct-sender.ts`.
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { DirectPlanner } from '#core/worker-driven-runs/direct-planner.ts';
+import { DirectPlanner } from '#core/runs/worker-driven/direct-planner.ts';
 import { canvasRunUidOf, workflowNameOf } from '#io/worker-driven-runs/run-names.ts';
 import type { Actor } from '../kernel/actor.ts';
 import type { SeededRandom } from '../kernel/seeded-random.ts';

@@ -1,17 +1,17 @@
 // What a simulated worker does when a step of a worker-driven run ends: it claims the step, publishes the next one,
 // stores the result and reports to a chord. The product's code decides and performs that. Unless one script does it
 // all, each call to a server is separate, as in a Celery pool, so the worker can die between any two.
-import { eventTtlMs, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
+import { eventTtlMs, eventTimes, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
 import { entries } from '#core/base/json-span.ts';
 import { nullText, type JsonText } from '#core/base/json-text.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { stepIdOf } from '#core/celery/headers/step-id-header.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { EndOutcome } from '#core/execution/outcome.ts';
-import { settle } from '#core/execution/settle.ts';
-import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/execution/settle-step.ts';
-import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/worker-driven-runs/step-claim.ts';
+import type { EndOutcome } from '#core/tasks/execution/outcome.ts';
+import { settle } from '#core/tasks/execution/settle.ts';
+import { oneTripEffectsOf, stepEndOf, type StepEnd } from '#core/tasks/execution/settle-step.ts';
+import { canvasHeader, type ClaimVerdict, type StepClaim } from '#core/runs/worker-driven/step-claim.ts';
 import type { Delivery, Settlement } from '#io/brokers/broker.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import { applyEffects, settlementOf, type ApplyEffectsPorts } from '#worker/runtime/apply-effects.ts';

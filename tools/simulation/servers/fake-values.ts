@@ -2,7 +2,7 @@
 import type { JsonText } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { resolveReferences, type ListSources } from '#core/celery/values/list-parts.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
 import { Violation } from '../oracle/violation.ts';
 
 /**

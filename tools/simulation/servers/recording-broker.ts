@@ -1,4 +1,4 @@
-import { canvasHeader } from '#core/worker-driven-runs/step-claim.ts';
+import { canvasHeader } from '#core/runs/worker-driven/step-claim.ts';
 import type { Delivery, Publication } from '#io/brokers/broker.ts';
 import { epochMs } from '../kernel/timeline.ts';
 import { KeyedMemoryBroker } from '../memory-keyed-queues/keyed-memory-broker.ts';

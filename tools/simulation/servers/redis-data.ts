@@ -1,6 +1,6 @@
 // The contents of one simulated Redis: runs, queues, results, cache and history, each in an in-memory store.
 import { celeryPriority } from '#core/celery/celery-priority.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
 import type { Publication } from '#io/brokers/broker.ts';
 import type { NewPastRun } from '#io/history/redis/redis-history.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';

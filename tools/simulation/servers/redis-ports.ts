@@ -11,9 +11,9 @@ import {
 } from '#io/results/result-store.ts';
 import { MemoryRunStore } from '#io/runs/memory/memory-run-store.ts';
 import { RunStoreUnavailable, type BeginResponse, type RunKey, type RunStore } from '#io/runs/run-store.ts';
-import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
-import type { RestoreResponse, RestoreRequest } from '#core/workflow/recovery/restore.ts';
+import type { AdvanceResponse, AdvanceRequest, StoredRun } from '#core/runs/workflow/state/advance.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
+import type { RestoreResponse, RestoreRequest } from '#core/runs/workflow/recovery/restore.ts';
 import type { RunBroker, RunsCache } from '#operator/engine/ports/run-ports.ts';
 import type { TermPorts } from '#operator/term-ports.ts';
 import type { Actor } from '../kernel/actor.ts';

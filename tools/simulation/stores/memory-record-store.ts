@@ -3,8 +3,8 @@
 import { limits } from '#core/base/limits.ts';
 import { decodeTaskId, run48Of } from '#core/base/task-id.ts';
 import { statusOf } from '#core/celery/results/result-meta.ts';
-import { isRecordComplete, type RunRecord } from '#core/worker-driven-runs/run-record.ts';
-import type { ClaimVerdict, StepClaim } from '#core/worker-driven-runs/step-claim.ts';
+import { isRecordComplete, type RunRecord } from '#core/runs/worker-driven/run-record.ts';
+import type { ClaimVerdict, StepClaim } from '#core/runs/worker-driven/step-claim.ts';
 import { oldestFirst, type CanvasRunRequest, type RunListCursor } from '#io/canvas-runs/run-queries.ts';
 import { ATTENTION_BATCH_SIZE, HEADS_BATCH_SIZE } from '#io/worker-driven-runs/record-store.ts';
 import type {

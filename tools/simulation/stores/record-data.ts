@@ -1,7 +1,7 @@
 // The data of the in-memory store of worker-driven runs. `io/worker-driven-runs/redis/records.lua` describes the same
 // data in Redis.
 import { run48Of } from '#core/base/task-id.ts';
-import type { RunRecord } from '#core/worker-driven-runs/run-record.ts';
+import type { RunRecord } from '#core/runs/worker-driven/run-record.ts';
 import type { BacklogEntry, StoredRule } from '#io/worker-driven-runs/record-store.ts';
 
 export interface RecordEntry {

@@ -1,7 +1,7 @@
 // Makes small simulated runs behave like runs with many large results. For such a run, the run store returns only the
 // length of a result, and the operator has to fetch its text when it needs it.
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { slotStateAt } from '#core/workflow/state/slots.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { RunStore } from '#io/runs/run-store.ts';
 
 /** Wraps a store, so that its responses have lengths in place of the results that are longer than `maxLength`. */

@@ -1,6 +1,6 @@
 // Defines the simulated worlds in which lists of results are too long for a message and are passed by reference, and
 // the planted bug that these worlds must detect.
-import { ReferenceList } from '#core/workflow/values/reference-list.ts';
+import { ReferenceList } from '#core/runs/workflow/values/reference-list.ts';
 import type { Canvas, Element, MapElement, Task } from '../canvas/canvas.ts';
 import type { PlantedBug } from '../bugs/planted-bug.ts';
 import { patchMethod } from '../bugs/patch-method.ts';

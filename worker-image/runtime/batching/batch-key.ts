@@ -4,7 +4,7 @@ import { decodeString } from '#core/celery/signature.ts';
 import { batchHeader, keyHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { referenceArgumentsHeader } from '#core/celery/values/large-value.ts';
 import { streamHeader } from '#core/celery/values/streamed-arguments.ts';
-import { applicationHeadersOf } from '#core/traffic/application-headers.ts';
+import { applicationHeadersOf } from '#core/queues/traffic/application-headers.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { Batching } from '../../tasks/task-options.ts';
 

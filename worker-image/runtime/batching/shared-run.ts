@@ -1,7 +1,7 @@
 // Runs the function of a task with `batchSize` for the calls of one batch, and halves the batch until a bad call fails
 // alone. Everything else treats each call by itself. `batching/shared_runs.py` of the launcher has the same rules.
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { formatLogLine } from '../../logs/format-log-line.ts';
 import { isBatchOutcome, type TaskCall } from '../../tasks/calls/call.ts';
 import { needsPreparing } from '../../tasks/calls/prepare-call.ts';

@@ -1,6 +1,6 @@
 // The calls that an ejected pod holds until it requeues them: those of its failing task, in order to reach the other
 // tasks behind them, and any that arrive after it was cordoned.
-import { healthReportLimits } from '#core/attempts/ejection.ts';
+import { healthReportLimits } from '#core/tasks/attempts/ejection.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerPorts } from '../worker-ports.ts';
 import type { DelayBuffer } from './delay-buffer.ts';

@@ -1,6 +1,6 @@
 // When a worker claims a task that it does not have, as during a rollout, this asks the operator whether other workers
 // may have it. That decides whether the message is requeued or fails with `NotRegistered`.
-import type { TaskAvailability } from '#core/routing/task-availability.ts';
+import type { TaskAvailability } from '#core/queues/routing/task-availability.ts';
 import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
 import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
 import type { WorkerClock } from '../worker-clock.ts';

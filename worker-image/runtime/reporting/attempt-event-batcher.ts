@@ -1,11 +1,11 @@
 // Packs a worker's attempt events (a task has started or ended) into numbered batches, with a limited number of
 // tracebacks. Periodically a batch also has a roll call: the list of all running attempts, which corrects for lost
 // events.
-import { eventLimits, eventTimes, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import type { AttemptEventBatch, EventBatchWriter, MemoryReading } from '#core/attempts/event-batch.ts';
+import { eventLimits, eventTimes, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import type { AttemptEventBatch, EventBatchWriter, MemoryReading } from '#core/tasks/attempts/event-batch.ts';
 import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
-import { gpuSampleLimits, type GpuSample } from '#core/gpus/gpu-use.ts';
+import { gpuSampleLimits, type GpuSample } from '#core/pools/gpu-use.ts';
 
 export interface ReportedAttempt {
   readonly event: AttemptEvent;

@@ -1,9 +1,9 @@
 // Reports the start and end of each task attempt to Redis as attempt events, in batches in the background. The operator
 // aggregates them into counts, failure groups and costs.
 import { ChurnMap } from '#core/base/churn-map.ts';
-import type { AttemptEnd } from '#core/attempts/attempt-end.ts';
-import { eventLimits, eventTimes, replacesHeader, type AttemptEvent } from '#core/attempts/attempt-event.ts';
-import type { EventBatchWriter } from '#core/attempts/event-batch.ts';
+import type { AttemptEnd } from '#core/tasks/attempts/attempt-end.ts';
+import { eventLimits, eventTimes, replacesHeader, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import type { EventBatchWriter } from '#core/tasks/attempts/event-batch.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { latestAttemptEventIdOf } from '#core/base/task-id.ts';

@@ -3,7 +3,7 @@
 import { formatWorkerCount } from '#core/celery/poison.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import { keyHeader, type TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome, RaisedError } from '#core/execution/outcome.ts';
+import type { Outcome, RaisedError } from '#core/tasks/execution/outcome.ts';
 import { describeError, type BackgroundError } from '../../tasks/errors/background-error.ts';
 import { userFramesOf } from '../../tasks/errors/user-frames.ts';
 import type { WorkerLog } from '../worker-ports.ts';

@@ -4,8 +4,8 @@ import { newEvent, type CeleryEvent, type EventSource } from '#core/celery/contr
 import type { ResultMeta } from '#core/celery/results/result-meta.ts';
 import { argumentReprsOf } from '#core/celery/headers/argument-reprs.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import { endedEvent, receivedEvent, startedEvent, type TaskEvent } from '#core/execution/task-event.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import { endedEvent, receivedEvent, startedEvent, type TaskEvent } from '#core/tasks/execution/task-event.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { BrokerUnavailable, type Delivery } from '#io/brokers/broker.ts';
 import type { TriageDecision } from '../intake/triage-message.ts';
 import type { PublishEvents, WorkerLog } from '../worker-ports.ts';

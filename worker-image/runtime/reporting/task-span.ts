@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import type { CeleryExceptionName } from '#core/celery/results/exception.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import {
   decodeTraceparent,
   encodeTraceparent,
@@ -13,7 +13,7 @@ import {
   traceparentHeader,
   type SpanContext,
   type Tracing,
-} from '#core/telemetry/trace.ts';
+} from '#core/reports/telemetry/trace.ts';
 import type { WorkerPorts } from '../worker-ports.ts';
 
 /** If the message has no trace context, the span starts a new trace. */

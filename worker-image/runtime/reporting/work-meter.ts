@@ -1,6 +1,6 @@
 // Measures the total time for which tasks have occupied a worker's slots, and how many have ended. The lease thread
 // reports both to the operator, which scales the pool by them.
-import type { WorkReport } from '#core/scaling/task-time.ts';
+import type { WorkReport } from '#core/pools/scaling/task-time.ts';
 
 /** Times count from here, to keep the sums small. */
 const EPOCH_MS = Date.UTC(2026, 0);

@@ -1,7 +1,7 @@
 // The interface between the worker and the runners that execute task calls: in the main thread, in a worker thread or
 // in a child process.
 import type { JsonText } from '#core/base/json-text.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { CallArguments, LogLevel, TaskCall } from '../../tasks/calls/call.ts';
 import type { StopReason } from '../../tasks/errors/stop-error.ts';
 import type { TaskInfo } from '../../tasks/task-options.ts';

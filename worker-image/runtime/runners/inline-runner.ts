@@ -1,6 +1,6 @@
 // Runs tasks with the option `inline` directly in the worker's main thread. That is the fastest way, but their code
 // cannot be killed.
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { CallHost, TaskCall } from '../../tasks/calls/call.ts';
 import type { BackgroundError } from '../../tasks/errors/background-error.ts';
 import type { Registry } from '../../tasks/registry.ts';

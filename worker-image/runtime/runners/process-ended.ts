@@ -1,7 +1,7 @@
 // The error that reports the death of a task's child process, with the outcome for the call that it was running.
 import { getHeapStatistics } from 'node:v8';
-import { formatMemoryLimit, outOfMemoryCause } from '#core/deaths/death-cause.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import { formatMemoryLimit, outOfMemoryCause } from '#core/pools/death-cause.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 
 type Lost = Extract<Outcome, { kind: 'Lost' }>;
 

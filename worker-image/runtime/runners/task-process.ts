@@ -12,8 +12,8 @@ import {
   formatMemoryLimit,
   outOfMemoryCause,
   unknownCause,
-} from '#core/deaths/death-cause.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+} from '#core/pools/death-cause.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { PrintStream } from '../../tasks/calls/call.ts';
 import { frameOf, FrameReader } from '../../tasks/threads/frames.ts';
 import type { BatchGate } from '../../tasks/threads/batch-gate.ts';

@@ -1,7 +1,7 @@
 // The pool of worker threads (or child processes) that run task calls. It queues calls, starts threads on demand,
 // reuses idle ones, and replaces those that die, reach their limits or have had an uncaught error.
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { withJournal } from '../../logs/call-output.ts';
 import type { TaskCall } from '../../tasks/calls/call.ts';
 import type { BackgroundError } from '../../tasks/errors/background-error.ts';

@@ -1,6 +1,6 @@
 // One thread or child process of the pool (`thread-runner.ts`). It sends the thread a batch of calls, relays their
 // logs, states and outcomes, and takes back the calls that have not started if the thread stalls or dies.
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { TaskCall } from '../../tasks/calls/call.ts';
 import type { BackgroundError } from '../../tasks/errors/background-error.ts';
 import { SHUTDOWN_TIMEOUT_MS } from '../../tasks/shut-down-modules.ts';

@@ -1,7 +1,7 @@
 // The types of one call of a TypeScript task: the request that the task sees, its arguments, its possible outcomes, and
 // the host through which it reaches the worker.
 import type { JsonText } from '#core/base/json-text.ts';
-import type { Outcome } from '#core/execution/outcome.ts';
+import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { BackgroundError } from '../errors/background-error.ts';
 import type { RequestValues } from '../values/value-request.ts';
 

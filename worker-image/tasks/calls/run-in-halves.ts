@@ -1,5 +1,5 @@
 // Runs a batch again in halves when it runs out of GPU memory, as `python/arpeggio_launcher/memory/halves.py` does.
-import { gpuOutOfMemory } from '#core/gpus/out-of-memory.ts';
+import { gpuOutOfMemory } from '#core/pools/out-of-memory.ts';
 import { isError } from '../errors/is-error.ts';
 
 export class BatchMismatch extends Error {

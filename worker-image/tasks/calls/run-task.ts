@@ -3,7 +3,7 @@
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
 import { batchHeader } from '#core/celery/task-message.ts';
-import { maySplitHeader } from '#core/gpus/out-of-memory.ts';
+import { maySplitHeader } from '#core/pools/out-of-memory.ts';
 import { withJournal } from '../../logs/call-output.ts';
 import { backoffSeconds, defaultMaxRetries, defaultRetryDelaySeconds, shouldAutoRetry } from '../auto-retry.ts';
 import { itemIn, resultsOfBatch, withoutErrors } from './batch-results.ts';

@@ -3,7 +3,12 @@
 import { createRequire } from 'node:module';
 import type * as OpenTelemetry from '@opentelemetry/api';
 import { delimiter, join, resolve } from 'node:path';
-import { baggageHeader, decodeTraceparent, traceparentHeader, type SpanContext } from '#core/telemetry/trace.ts';
+import {
+  baggageHeader,
+  decodeTraceparent,
+  traceparentHeader,
+  type SpanContext,
+} from '#core/reports/telemetry/trace.ts';
 import type { TaskRequest } from './call.ts';
 
 type Api = typeof OpenTelemetry;

@@ -1,4 +1,4 @@
-import type { RaisedError } from '#core/execution/outcome.ts';
+import type { RaisedError } from '#core/tasks/execution/outcome.ts';
 
 /**
  * An uncaught error that fails no task: it came after its task had ended, or from code that a task module runs by

@@ -1,7 +1,7 @@
 // Converts whatever a TypeScript task throws into an exception as Celery stores it, with a type, message, Python module
 // and traceback.
 import { stringifyJson } from '#core/base/json-text.ts';
-import type { RaisedError } from '#core/execution/outcome.ts';
+import type { RaisedError } from '#core/tasks/execution/outcome.ts';
 import { isError } from './is-error.ts';
 import { basesOf, rootCauseOf, messageOf, tracebackOf, thrownTypeOf } from './thrown.ts';
 

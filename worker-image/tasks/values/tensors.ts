@@ -21,7 +21,7 @@ import {
   isRawBytes,
   tensorOf,
 } from '#core/celery/values/tensor-items.ts';
-import type { BinaryResult } from '#core/execution/outcome.ts';
+import type { BinaryResult } from '#core/tasks/execution/outcome.ts';
 import { decodeValue } from './typed-value.ts';
 import { ValueUnavailable } from './value-unavailable.ts';
 

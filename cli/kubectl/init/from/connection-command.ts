@@ -3,7 +3,7 @@
 import { isCredential } from '#core/celery/command-line/credentials.ts';
 import type { Variable } from '#core/celery/command-line/shell-commands.ts';
 import { urlVariableOf } from '#core/celery/command-line/worker-settings.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { priorityKeysOf } from '../app-description.ts';
 import { ContainerReader, secretCommand, type SecretValue } from './credentials.ts';
 import type { Process } from './find-workers.ts';

@@ -5,7 +5,7 @@ import { isCredential } from '#core/celery/command-line/credentials.ts';
 import { assignment } from '#core/celery/command-line/shell-commands.ts';
 import { isUnresolved, workerSettingsOf } from '#core/celery/command-line/worker-settings.ts';
 import { workerOptions } from '#core/celery/settings/worker-options.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import type { Process } from './find-workers.ts';
 import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
 import { shellVariable } from './running-workers.ts';

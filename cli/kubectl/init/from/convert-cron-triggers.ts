@@ -1,6 +1,6 @@
 // Translates the cron triggers of a KEDA ScaledObject into `autoscaling.windows`.
 import { scalingWindowSchema, type ScalingWindow } from '#core/resources/worker-pool/scaling-window.ts';
-import { problemsOfWindows } from '#core/scaling/scaling-windows.ts';
+import { problemsOfWindows } from '#core/pools/scaling/scaling-windows.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { decision, type WithNotices } from './notices.ts';
 import type { Fields } from './workload.ts';

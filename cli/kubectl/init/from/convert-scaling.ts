@@ -1,5 +1,5 @@
 // Translates the size of a workload, or the range of its HorizontalPodAutoscaler or KEDA ScaledObject.
-import { pluralize } from '#core/why/why.ts';
+import { pluralize } from '#core/reports/why/why.ts';
 import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { convertCronTrigger } from './convert-cron-triggers.ts';

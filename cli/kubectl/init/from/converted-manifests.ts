@@ -1,9 +1,9 @@
 // Writes the output of `init --from`: TaskQueues and WorkerPools to commit, and apart from them the steps of the switch.
 import { isDeepStrictEqual } from 'node:util';
-import { taskQueuesOfApp } from '#core/from-celery/app/task-queues-of-app.ts';
+import { taskQueuesOfApp } from '#core/runs/from-celery/app/task-queues-of-app.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { formatObjectYaml, formatYamlComment } from '../../../manifest/commented-yaml.ts';
 import { queueComments, routesOf, settingComments } from '../app-manifests.ts';
 import { connectionStep, findUrl } from './connection-command.ts';

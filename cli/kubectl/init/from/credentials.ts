@@ -1,7 +1,7 @@
 // Keeps literal credentials out of what `init --from` prints. They move to a Secret, by a command that reads them from
 // the cluster.
 import { isCredential } from '#core/celery/command-line/credentials.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { decision, type WithNotices } from './notices.ts';
 import { isCustomKind, podSelectorOf, titleOf, type Container, type Workload } from './workload.ts';
 

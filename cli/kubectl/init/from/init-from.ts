@@ -1,7 +1,7 @@
 // The command `kubectl arpeggio init --from`: converts existing Celery workers into TaskQueues and WorkerPools.
 import { defined } from '#core/base/defined.ts';
 import { isCredential, redacted } from '#core/celery/command-line/credentials.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { readConnectionSecret } from '../../connection-secret.ts';
 import { formatCommandError } from '../../format-error.ts';

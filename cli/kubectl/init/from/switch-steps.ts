@@ -2,7 +2,7 @@
 import { plainLine } from '#core/base/plain-text.ts';
 import { celeryCommandsOf } from '#core/celery/command-line/celery-command.ts';
 import { beatLabel, poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { scalerOf } from './convert-scaling.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
 import type { Step } from './notices.ts';

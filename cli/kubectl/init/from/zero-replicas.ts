@@ -1,5 +1,5 @@
 // Writes the step that keeps a followed workload at zero replicas, if its chart cannot render that.
-import { shellQuote } from '#core/why/suggested-commands.ts';
+import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { ownerOf } from './follow-workload.ts';
 import type { Step } from './notices.ts';
 import type { PoolDraft } from './pool-draft.ts';

@@ -1,6 +1,6 @@
 // How the graph of a run shows large groups: when a group is collapsed, and the order and page size of its members once
 // it is expanded. Also finds a graph element by its path.
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 import type { ElementStatus } from './element-statuses.ts';
 
 /** A group with more members than this is drawn as one box until the user expands it. */

@@ -1,6 +1,6 @@
 // Draws the members of a group in columns, with an arrow for each `dependsOn`. It is part of the graph of a run.
 import { useLayoutEffect, useRef, useState } from 'react';
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 import type { LayoutCell } from './dependency-layout.ts';
 
 interface DependencyGraphProps {

@@ -1,8 +1,8 @@
 // Computes the layered layout of a group whose members have `dependsOn`: the column and row of each member.
 // `dependency-graph.tsx` draws the result.
 import { topologicalSort } from '#core/base/topological-sort.ts';
-import { parentsAmong } from '#core/canvas/depends-on.ts';
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+import { parentsAmong } from '#core/runs/canvas/depends-on.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 
 /**
  * A position in a column. It holds either a member, or a lane: a placeholder through which the edges from a member in

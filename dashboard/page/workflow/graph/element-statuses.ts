@@ -1,7 +1,7 @@
 // Derives the state and task counts of every element in a run's graph from the Workflow's status. Status lists only
 // tasks and maps, and a limited number of them, so chains, groups and chords are computed from their members.
 import { limits } from '#core/base/limits.ts';
-import type { GraphElement, GraphRole } from '#core/canvas/graph-element.ts';
+import type { GraphElement, GraphRole } from '#core/runs/canvas/graph-element.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { ProgressCounts } from '../../text/counts.ts';
 import { hasEnded } from '../../text/state-styles.ts';

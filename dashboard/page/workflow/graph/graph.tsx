@@ -1,8 +1,8 @@
 // Draws the canvas of a run as nested boxes, with a component for each kind of element (such as task, chain, map and repeat)
 // and the state of each. The Graph tab of a run's page uses it.
 import { useMemo, useState } from 'react';
-import type { GraphElement } from '#core/canvas/graph-element.ts';
-import { describePass } from '#core/workflow/status/describe-pass.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
+import { describePass } from '#core/runs/workflow/status/describe-pass.ts';
 import { ProgressBar } from '../../parts/progress-bar.tsx';
 import { describeElementLimits, describeMapMember } from '../../text/graph-labels.ts';
 import { formatProgress } from '../../text/counts.ts';

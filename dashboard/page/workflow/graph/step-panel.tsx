@@ -1,10 +1,10 @@
 // The side panel for the step that is selected in a run's graph: its state, settings, arguments and timing, and for a
 // task its result and log.
-import type { GraphElement } from '#core/canvas/graph-element.ts';
+import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 import type { StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { describeCacheUse } from '#core/cache/describe-cache-use.ts';
-import { imagesOfStep } from '#core/releases/run-images.ts';
+import { describeCacheUse } from '#core/tasks/cache/describe-cache-use.ts';
+import { imagesOfStep } from '#core/pools/releases/run-images.ts';
 import { Loaded } from '../../parts/loaded.tsx';
 import { RelativeTime } from '../../parts/relative-time.tsx';
 import { DetailList, type Detail } from '../../parts/detail-list.tsx';

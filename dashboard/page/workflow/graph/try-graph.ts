@@ -1,4 +1,4 @@
-import { graphOf, type GraphElement } from '#core/canvas/graph-element.ts';
+import { graphOf, type GraphElement } from '#core/runs/canvas/graph-element.ts';
 import type { WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 
 /**

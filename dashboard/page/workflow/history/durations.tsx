@@ -1,6 +1,6 @@
 // Compares the duration of each step of an ended run with earlier successful runs. This is the Durations tab of a
 // Workflow, and a section of a past run's page.
-import { typicalDurationOf } from '#core/history/typical-durations.ts';
+import { typicalDurationOf } from '#core/runs/history/typical-durations.ts';
 import type { PastStep } from '#core/resources/queue-contents/past-workflow.ts';
 import { runUidOf } from '#core/resources/sent-canvases/run-uid.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';

@@ -1,6 +1,6 @@
 // Reads the history of ended runs from the data API: the list for the Past runs page, and the earlier runs with which a
 // run's durations are compared.
-import { hasStepsOf, mayHaveSameSteps } from '#core/history/typical-durations.ts';
+import { hasStepsOf, mayHaveSameSteps } from '#core/runs/history/typical-durations.ts';
 import type { PastWorkflowFields } from '#core/resources/queue-contents/past-workflow.ts';
 import { mapReadResult, readResultOf } from '#core/base/read-result.ts';
 import { readAcrossNamespaces, mapSettled, type List } from '../../connection/fan-out.ts';

@@ -6,12 +6,12 @@ import {
   poolOfAttempt,
   type LogLinkContext,
   type LoggingPool,
-} from '#core/logs/log-link.ts';
-import { describeMissingLog, storedLogHeading } from '#core/logs/log-captions.ts';
-import { ShownLines } from '#core/logs/shown-lines.ts';
+} from '#core/tasks/logs/log-link.ts';
+import { describeMissingLog, storedLogHeading } from '#core/tasks/logs/log-captions.ts';
+import { ShownLines } from '#core/tasks/logs/shown-lines.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment, useState } from 'react';
-import { stepSelector } from '#core/logs/id-ranges.ts';
+import { stepSelector } from '#core/tasks/logs/id-ranges.ts';
 import { useObservable } from '../../connection/observable.ts';
 import { lists } from '../../connection/live-lists.ts';
 import { asProblem, Problem } from '../../connection/problem.ts';

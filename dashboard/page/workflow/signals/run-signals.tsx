@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { SignalStatus, WaitingFor, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { signalTitleOf } from '#core/why/runs/why-signal.ts';
+import { signalTitleOf } from '#core/reports/why/runs/why-signal.ts';
 import { useMayChange } from '../../connection/session.ts';
 import { reloadAll } from '../../connection/use-remote.ts';
 import { RelativeTime } from '../../parts/relative-time.tsx';

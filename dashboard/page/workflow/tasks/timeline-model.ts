@@ -1,7 +1,7 @@
 // Computes the bars of a run's timeline (a Gantt chart) from the due, start and end times of its tasks. `timeline.tsx`
 // draws them.
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { signalTitleOf } from '#core/why/runs/why-signal.ts';
+import { signalTitleOf } from '#core/reports/why/runs/why-signal.ts';
 import { parseTimestamp } from '../../text/format-time.ts';
 import type { RunTask } from './run-task.ts';
 import { taskDurationsOf, type TaskDurations, type TimedTask } from './task-durations.ts';

@@ -2,7 +2,7 @@
 // those need a permission on the queue's name, even if there is no such queue.
 import type { Channel } from 'amqplib';
 import { chunksOf } from '#core/base/chunks.ts';
-import { queueOutageText, type QueueOutage } from '#core/why/queues/unavailable-queue.ts';
+import { queueOutageText, type QueueOutage } from '#core/reports/why/queues/unavailable-queue.ts';
 import { watchSilence } from '../../../silence-watch.ts';
 import { BrokerUnavailable } from '../../broker.ts';
 import { isForbidden, isMissing, isNodeAway, unavailable } from './amqp-failure.ts';

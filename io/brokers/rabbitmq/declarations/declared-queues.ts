@@ -1,7 +1,7 @@
 // Declares RabbitMQ queues as their TaskQueues specify, and records which queues are full. The declarations are stored
 // in Redis, so that a worker that finds a queue deleted recreates it the same way, even when no operator runs.
 import type { Redis } from 'ioredis';
-import { queueOutageText } from '#core/why/queues/unavailable-queue.ts';
+import { queueOutageText } from '#core/reports/why/queues/unavailable-queue.ts';
 import { writeBounded } from '../../../redis/full-redis.ts';
 import { BrokerUnavailable } from '../../broker.ts';
 import { BrokerKeys } from '../../broker-keys.ts';

@@ -3,7 +3,7 @@
 
 /** Whether the settlement neither publishes a message nor stores a result. */
 
-import { failedReason } from '#core/execution/failed-dead-letter.ts';
+import { failedReason } from '#core/tasks/execution/failed-dead-letter.ts';
 import type { Settlement } from '../../broker.ts';
 
 export function isAckOnly({ publications, results }: Settlement): boolean {

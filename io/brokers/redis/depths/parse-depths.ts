@@ -1,10 +1,10 @@
 // Parses the flat arrays that `read-depths.lua` returns into in-flight counts and worker leases. Workers of any version
 // write leases, so each field is validated, and an unreadable lease is skipped.
 import { defined } from '#core/base/defined.ts';
-import { parseGpuReport } from '#core/gpus/gpu-report.ts';
-import { refusalReport } from '#core/execution/refused-write.ts';
-import type { StartupReport } from '#core/execution/startup-report.ts';
-import { maxBatchSize } from '#core/scaling/batch-size.ts';
+import { parseGpuReport } from '#core/pools/gpu-report.ts';
+import { refusalReport } from '#core/tasks/execution/refused-write.ts';
+import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
+import { maxBatchSize } from '#core/pools/scaling/batch-size.ts';
 import type { InFlightCount, WorkerLease } from '../../broker-depths.ts';
 import { parseTag } from '../../delivery-tag.ts';
 import { replacementReportSchema } from '#core/resources/worker-pool/replaced-processes.ts';

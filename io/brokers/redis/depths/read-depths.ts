@@ -1,10 +1,10 @@
 // Runs `read-depths.lua` and parses its reply into `BrokerDepths`: waiting messages by queue, in-flight messages, and
 // worker leases. The operator polls this to scale pools.
 import type { Redis } from 'ioredis';
-import { decodeEjection } from '#core/attempts/ejection.ts';
+import { decodeEjection } from '#core/tasks/attempts/ejection.ts';
 import { chunksOf } from '#core/base/chunks.ts';
 import { queueKeySuffixes, defaultPriorityLists } from '#core/celery/queue-key.ts';
-import { SOON_MS } from '#core/scaling/starting-soon.ts';
+import { SOON_MS } from '#core/pools/scaling/starting-soon.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import type { BrokerDepths, DepthsRequest, KeyQueuesDepth, StoredRules } from '../../broker-depths.ts';
 import { BrokerKeys } from '../../broker-keys.ts';

@@ -2,8 +2,8 @@
 // matches that to a terminated container and stores the cause. The worker that later fails a task for killing its
 // workers reads the cause. `python/arpeggio_launcher/suspects/causes.py` does the same for Celery workers.
 import type { Redis } from 'ioredis';
-import { incarnationIn, type ContainerEnd } from '#core/deaths/container-end.ts';
-import type { StoredDeathCause } from '#core/deaths/death-cause.ts';
+import { incarnationIn, type ContainerEnd } from '#core/pools/container-end.ts';
+import type { StoredDeathCause } from '#core/pools/death-cause.ts';
 import { writeBounded } from '../../../redis/full-redis.ts';
 import { KEPT_STARTS, type BrokerKeys } from '../../broker-keys.ts';
 import { withBrokerErrors } from '../broker-errors.ts';

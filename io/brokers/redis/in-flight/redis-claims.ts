@@ -2,7 +2,7 @@
 // weights the order of the queues, and turns the reply into deliveries.
 import type { Redis } from 'ioredis';
 import { queueKeySuffixes } from '#core/celery/queue-key.ts';
-import { weightedShuffle } from '#core/traffic/weighted-order.ts';
+import { weightedShuffle } from '#core/queues/traffic/weighted-order.ts';
 import { processTimers } from '../../../process-timers.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import type { Delivery } from '../../broker.ts';

@@ -2,7 +2,7 @@
 // entry is identified by a fingerprint, its `mark`. All work is done in batches, so that large messages do not block
 // the server.
 import type { Redis } from 'ioredis';
-import { concurrentRemovals, type ListEntry } from '#core/queue-contents/list-entry.ts';
+import { concurrentRemovals, type ListEntry } from '#core/queues/contents/list-entry.ts';
 import { redisScript, type RedisScript } from '../../../redis/redis-script.ts';
 import { readListEntriesLua, removeListEntryLua } from '../../lua-scripts.ts';
 import { withBrokerErrors } from '../broker-errors.ts';

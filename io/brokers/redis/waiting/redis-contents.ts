@@ -2,7 +2,7 @@
 // queues (parked) and those that wait for their eta (scheduled), and manages its dead letters. The data API uses it to
 // show users what a queue contains.
 import type { Redis } from 'ioredis';
-import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, type ListEntry } from '#core/queue-contents/list-entry.ts';
+import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES, type ListEntry } from '#core/queues/contents/list-entry.ts';
 import { BrokerKeys } from '../../broker-keys.ts';
 import { ParkedContents } from '../../keyed-queues/parked-contents.ts';
 import type {

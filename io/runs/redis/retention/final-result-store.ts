@@ -5,7 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import { resultKeyPrefixesOf } from '#core/celery/results/result-key.ts';
 import { resultKeyPrefix } from '#core/celery/results/result-meta.ts';
-import type { ResultSize } from '#core/workflow/retention/final-results.ts';
+import type { ResultSize } from '#core/runs/workflow/retention/final-results.ts';
 import { keepFinalResultLua, measureResultsLua } from '../../../brokers/lua-scripts.ts';
 import { redisScript } from '../../../redis/redis-script.ts';
 import { RunKeys } from '../../run-keys.ts';

@@ -13,7 +13,7 @@ import {
   resultsAtDeletion,
   succeededResults,
   type EndedRun,
-} from '#core/workflow/retention/run-results.ts';
+} from '#core/runs/workflow/retention/run-results.ts';
 import * as lua from '../../../brokers/lua-scripts.ts';
 import { redisScript, type RedisScript, type ScriptArgument } from '../../../redis/redis-script.ts';
 import { joinCountsKey } from '../../../values/redis/redis-join-counter.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
 import type { TaskMessageDraft } from '#core/celery/task-message.ts';
-import { encodeSendId, sendIdHeader } from '#core/from-celery/reused-id.ts';
+import { encodeSendId, sendIdHeader } from '#core/runs/from-celery/reused-id.ts';
 import { canvasAnnotations } from '#core/resources/sent-canvases/canvas-annotations.ts';
 import { MemoryResultStore } from '#io/results/memory/memory-result-store.ts';
 import { runNumberIn, workflowNameOf } from '#io/worker-driven-runs/run-names.ts';

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { noTelemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry } from '#core/reports/telemetry/telemetry.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 import { runController } from '#operator/control/controller.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseSummary } from '#core/history/past-run.ts';
+import { parseSummary } from '#core/runs/history/past-run.ts';
 import type { StoredSummary } from '#io/history/history-store.ts';
 import { pastRuns } from '#data-api/contents/past-runs.ts';
 import type { HistoryDeps } from '#data-api/contents/history-stores.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NameCounts } from '#core/queue-contents/waiting/name-counts.ts';
+import { NameCounts } from '#core/queues/contents/waiting/name-counts.ts';
 import { redisTraits } from '#io/brokers/redis/redis-operator-broker.ts';
 import { searchGapsOf } from '#data-api/waiting/search-gaps.ts';
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { maxExpeditedMessages, allowedUnclaimed } from '#core/workflow/decide/backpressure.ts';
+import { maxExpeditedMessages, allowedUnclaimed } from '#core/runs/workflow/decide/backpressure.ts';
 import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
 import { ManualClock, settle } from '../../../support/fixtures/manual-clock.ts';
 

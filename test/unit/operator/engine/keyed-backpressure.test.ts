@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { maxParkedMessages, type KeyedQueueLoad } from '#core/workflow/decide/backpressure.ts';
+import { maxParkedMessages, type KeyedQueueLoad } from '#core/runs/workflow/decide/backpressure.ts';
 import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
 import { ManualClock } from '../../../support/fixtures/manual-clock.ts';
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
-import { planOf } from '#core/canvas/compile.ts';
-import { normalise } from '#core/canvas/normalise.ts';
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { withSlots } from '#core/workflow/state/slots.ts';
+import { planOf } from '#core/runs/canvas/compile.ts';
+import { normalise } from '#core/runs/canvas/normalise.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { withSlots } from '#core/runs/workflow/state/slots.ts';
 import { RunStateCache } from '#operator/engine/run/run-state-cache.ts';
 import { push, request, slot } from '../../../support/runs/run-requests.ts';
 

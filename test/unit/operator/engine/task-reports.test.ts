@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { engineFailure } from '#core/workflow/state/failure.ts';
+import { engineFailure } from '#core/runs/workflow/state/failure.ts';
 import { TaskReports } from '#operator/engine/run/task-reports.ts';
 import { aRunView } from '../../../support/runs/run-view.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
-import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
+import type { RetainedText } from '#core/runs/workflow/state/unfetched-texts.ts';
 import { RetainedBudget } from '#operator/engine/memory/retained-budget.ts';
 import { RetainedTexts } from '#operator/engine/memory/retained-texts.ts';
 import { TextFetcher, type TextFetcherOptions } from '#operator/engine/run/text-fetcher.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import { findPoolProblem, judgePoolReady } from '#operator/conditions/pool-ready.ts';
 import { judgeStuck } from '#operator/conditions/pool-stuck.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';

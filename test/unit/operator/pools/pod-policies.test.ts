@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { workerPoolSpecSchema, type WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { adviceForPolicy } from '#core/why/pools/policy-advice.ts';
+import { adviceForPolicy } from '#core/reports/why/pools/policy-advice.ts';
 import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';
 import { buildDeployment } from '#operator/desired/deployment.ts';
 

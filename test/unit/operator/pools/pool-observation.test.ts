@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { StoredEjection } from '#core/attempts/ejection.ts';
+import type { StoredEjection } from '#core/tasks/attempts/ejection.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { judgeTemplate, verifyTimeoutMs } from '#core/scaling/verify-template.ts';
-import { formatWhyOnOneLine } from '#core/why/combine-explanations.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import { adviceFor } from '#core/why/runs/attempt-advice.ts';
-import { whyWorkflow } from '#core/why/runs/why-workflow.ts';
+import { judgeTemplate, verifyTimeoutMs } from '#core/pools/scaling/verify-template.ts';
+import { formatWhyOnOneLine } from '#core/reports/why/combine-explanations.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import { adviceFor } from '#core/reports/why/runs/attempt-advice.ts';
+import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import { parseLeases } from '#io/brokers/redis/depths/parse-depths.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';
 import { judgeStuck } from '#operator/conditions/pool-stuck.ts';

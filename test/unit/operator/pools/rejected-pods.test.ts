@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { defined } from '#core/base/defined.ts';
-import { faultCause } from '#core/why/pools/pool-blockers.ts';
+import { faultCause } from '#core/reports/why/pools/pool-blockers.ts';
 import { buildConditions } from '#operator/conditions/condition-list.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';
 import { judgeStuck, withStuck } from '#operator/conditions/pool-stuck.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { setTroubleGauges } from '#core/telemetry/trouble-gauges.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { describeUndoneRelease } from '#core/why/pools/failing-tasks.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { setTroubleGauges } from '#core/reports/telemetry/trouble-gauges.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { describeUndoneRelease } from '#core/reports/why/pools/failing-tasks.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import { poolRow } from '../../../../dashboard/server/rows/pool-row.ts';
 import { openQueue, releasedPool } from '../../../support/fixtures/guarded-pools.ts';
 

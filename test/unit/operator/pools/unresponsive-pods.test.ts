@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { decideReplicas } from '#core/scaling/decide-replicas.ts';
+import { decideReplicas } from '#core/pools/scaling/decide-replicas.ts';
 import { defined } from '#core/base/defined.ts';
 import { scalingSpecOf } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '#core/base/json-text.ts';
 import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
 import { describeOtherBeat } from '#operator/controllers/beat/other-beats.ts';
 import { judgeWorkload } from '#operator/controllers/workload/workload-status.ts';
 import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';

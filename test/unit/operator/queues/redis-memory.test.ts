@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { nextClientsState, type ClientsReading, type ClientsState } from '#core/connection/redis-clients.ts';
 import { nextMemoryState, type MemoryReading, type MemoryState } from '#core/connection/redis-memory.ts';
-import { setRedisGauges } from '#core/telemetry/redis-gauges.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
+import { setRedisGauges } from '#core/reports/telemetry/redis-gauges.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
 import type { Verdict } from '#operator/conditions/condition-list.ts';
 import { judgeRedisMemory } from '#operator/conditions/redis-memory-available.ts';
 import { ConnectionFindings } from '#operator/connections/connection-findings.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { decidePoolSize } from '#core/scaling/decide-pool-size.ts';
+import { decidePoolSize } from '#core/pools/scaling/decide-pool-size.ts';
 import { parseLeases } from '#io/brokers/redis/depths/parse-depths.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
 import type { PoolReconcileResult } from '#operator/controllers/worker-pool/pool-reconcile-result.ts';

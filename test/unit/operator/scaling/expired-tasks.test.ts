@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { EndedAttempt } from '#core/attempts/aggregate/recorded-attempt.ts';
+import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { ExpiredTasks } from '#operator/observed/diagnoses/expired-tasks.ts';
 

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { TaskQueueSpec } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { KeyQueuesDepth } from '#io/brokers/broker-depths.ts';
 import { findDemand, findQueueCapacities, type DemandSources } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { DepthReading } from '#operator/maintenance/depths/depth-reading.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeResizes } from '#core/why/pools/scaling-decision-text.ts';
+import { describeResizes } from '#core/reports/why/pools/scaling-decision-text.ts';
 import type { PoolReconcileResult } from '#operator/controllers/worker-pool/pool-reconcile-result.ts';
 import { buildDecisions, type Decisions } from '#operator/controllers/worker-pool/scaling-decision.ts';
 

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import type { AheadStatus } from '#core/resources/worker-pool/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import type { QueueCapacity } from '#core/scaling/ahead/expected-load.ts';
-import type { EndingWork, ExpectedWork } from '#core/scaling/ahead/expected-work.ts';
-import type { PredictionOutcome } from '#core/scaling/ahead/prediction.ts';
-import { aheadStatusOf } from '#core/scaling/ahead/predicted-pods.ts';
-import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/scaling/decide-pool-size.ts';
-import type { SizeFacts } from '#core/scaling/size-facts.ts';
+import type { QueueCapacity } from '#core/pools/scaling/ahead/expected-load.ts';
+import type { EndingWork, ExpectedWork } from '#core/pools/scaling/ahead/expected-work.ts';
+import type { PredictionOutcome } from '#core/pools/scaling/ahead/prediction.ts';
+import { aheadStatusOf } from '#core/pools/scaling/ahead/predicted-pods.ts';
+import { decidePoolSize, memoryAfterApply, type SizeMemory } from '#core/pools/scaling/decide-pool-size.ts';
+import type { SizeFacts } from '#core/pools/scaling/size-facts.ts';
 import { PodStartTimer } from '#operator/controllers/worker-pool/pod-start-timer.ts';
 import { scalingSpecOf } from '#operator/controllers/worker-pool/pool-demand.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { noTelemetry, type Telemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry, type Telemetry } from '#core/reports/telemetry/telemetry.ts';
 import type { DepthChange } from '#operator/maintenance/depths/depths.ts';
 import type { Pod } from '#operator/observed/observed-objects.ts';
 import { TaskTimes } from '#operator/observed/workers/task-times.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { verifyTimeoutMs } from '#core/scaling/verify-template.ts';
+import { verifyTimeoutMs } from '#core/pools/scaling/verify-template.ts';
 import type { PodFacts } from '#operator/conditions/pod-facts.ts';
 import type { PoolReadyFacts } from '#operator/conditions/pool-ready-facts.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { UnusedPods } from '#core/resources/worker-pool/adaptive.ts';
-import { findTroubles } from '#core/why/doctor/troubles.ts';
-import { flattenWhy } from '#core/why/combine-explanations.ts';
-import { whyPool } from '#core/why/pools/why-pool.ts';
-import type { ObservedPool } from '#core/why/why.ts';
+import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
+import { flattenWhy } from '#core/reports/why/combine-explanations.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import type { ObservedPool } from '#core/reports/why/why.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
 import { UnusedPodCounter } from '#operator/controllers/worker-pool/unused-pod-counter.ts';
 

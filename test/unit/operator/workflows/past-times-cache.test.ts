@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { PastTimes } from '#core/history/expected-end.ts';
+import type { PastTimes } from '#core/runs/history/expected-end.ts';
 import { PastTimesCache } from '#operator/reporting/history/past-times-cache.ts';
 
 const times = (seconds: number): readonly PastTimes[] => [{ seconds, ends: {} }];

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { causeFields } from '#core/why/runs/cause-in-status.ts';
+import { causeFields } from '#core/reports/why/runs/cause-in-status.ts';
 import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import type { StuckPool } from '#operator/conditions/pool-stuck.ts';
 import { stallCauseOf } from '#operator/controllers/workflow/workflow-status.ts';

@@ -14,8 +14,8 @@ import {
 } from '#core/resources/trimmed.ts';
 import type { Workflow, WorkflowSpec } from '#core/resources/workflow/workflow.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { runMetadata, scheduledRunOf } from '#core/schedules/scheduled-run.ts';
-import { contenderOf } from '#core/workflow/admission/limit-queue.ts';
+import { runMetadata, scheduledRunOf } from '#core/runs/schedules/scheduled-run.ts';
+import { contenderOf } from '#core/runs/workflow/admission/limit-queue.ts';
 import { Reflector } from '#io/kube/reflector.ts';
 import { resources } from '#io/kube/resource.ts';
 import { WorkflowAdmission } from '#operator/controllers/workflow/workflow-admission.ts';

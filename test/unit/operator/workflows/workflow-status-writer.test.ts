@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { workflowStatusSchema, type WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
-import { noTelemetry } from '#core/telemetry/telemetry.ts';
+import { noTelemetry } from '#core/reports/telemetry/telemetry.ts';
 import type { KubeClient } from '#io/kube/client.ts';
 import { WorkflowStatusWriter } from '#operator/controllers/workflow/workflow-status-writer.ts';
 

@@ -1,7 +1,7 @@
 // Checks invariant P38 at the end of a world with cost accounting: the time that was charged to pods and runs matches
 // what they really did, and no time is charged twice.
-import { costParts, emptyPoolUsage, type PoolUsage } from '#core/cost/charges.ts';
-import type { RunCost } from '#core/cost/run-cost.ts';
+import { costParts, emptyPoolUsage, type PoolUsage } from '#core/reports/cost/charges.ts';
+import type { RunCost } from '#core/reports/cost/run-cost.ts';
 import type { StatusCost } from '#core/resources/workflow/cost.ts';
 import type { Findings } from '../findings.ts';
 import { gpuMsOf, slotMsOf, sumOf, type RealAttempt, type RealPod } from './real-costs.ts';

@@ -1,6 +1,6 @@
 // The ground truth of a world that tests cost accounting: what each simulated pod and task attempt really did. The cost
 // checker compares it with what the operator has charged.
-import type { PodSize } from '#core/cost/pod-account.ts';
+import type { PodSize } from '#core/reports/cost/pod-account.ts';
 
 /** One attempt. Times are virtual, and Infinity until they have occurred. */
 export interface RealAttempt {

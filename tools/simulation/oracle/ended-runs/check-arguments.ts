@@ -2,9 +2,9 @@
 // reference model predicts.
 import { elements, entries } from '#core/base/json-span.ts';
 import { parseJson } from '#core/base/json-text.ts';
-import { decodeFailure } from '#core/workflow/state/failure.ts';
-import { slotOf } from '#core/workflow/state/layout.ts';
-import { endedTaskId } from '#core/workflow/publish/message.ts';
+import { decodeFailure } from '#core/runs/workflow/state/failure.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
+import { endedTaskId } from '#core/runs/workflow/publish/message.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from '../reference/expectation.ts';
 import { staleExecutionAllowances } from './stale-executions.ts';

@@ -1,8 +1,8 @@
 // Checks the task cache for an ended run. A hit must be the unexpired result of an equal call (invariant P4), and no
 // call may be sent while an equal one runs or is cached (P3).
-import { groupingOf } from '#core/workflow/state/item-groups.ts';
-import { memberSlotOf, slotOf } from '#core/workflow/state/layout.ts';
-import { readSlot } from '#core/workflow/state/slots.ts';
+import { groupingOf } from '#core/runs/workflow/state/item-groups.ts';
+import { memberSlotOf, slotOf } from '#core/runs/workflow/state/layout.ts';
+import { readSlot } from '#core/runs/workflow/state/slots.ts';
 import { operatorAffectingFaults } from '../aftermath.ts';
 import { cacheUnitsOf, type CacheUnit } from './cache-units.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';

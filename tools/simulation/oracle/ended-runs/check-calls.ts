@@ -1,6 +1,6 @@
 // Compares the tasks that an ended run called with the reference model: the right tasks ran, each attempt had exactly
 // one message, and none was sent before its prerequisites had ended (invariants P3 and P5).
-import { slotOf } from '#core/workflow/state/layout.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
 import type { Element } from '../../canvas/canvas.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import { keyOf, type ExpectedCall, type Reference } from '../reference/expectation.ts';

@@ -1,4 +1,4 @@
-import { slotOf } from '#core/workflow/state/layout.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
 import type { EndedRun } from './ended-run.ts';
 import { keyOf } from '../reference/expectation.ts';
 import type { SentMessage } from '../workflow-case.ts';

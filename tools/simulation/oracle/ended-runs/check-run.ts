@@ -2,14 +2,14 @@
 // one of its executions. The model predicts everything else: which tasks were called, with which arguments, how often,
 // in which order, and the result.
 import type { JsonText } from '#core/base/json-text.ts';
-import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { mapInstanceAt } from '#core/workflow/state/map-instance.ts';
-import { decodeFailure } from '#core/workflow/state/failure.ts';
-import { hasAborted } from '#core/workflow/state/aborted.ts';
-import { slotOf } from '#core/workflow/state/layout.ts';
-import { isInFlight, type Slot } from '#core/workflow/state/slots.ts';
-import { ResultLost } from '#core/workflow/state/value-errors.ts';
-import { valueOf } from '#core/workflow/values/value.ts';
+import type { Evaluation } from '#core/runs/workflow/evaluate/evaluation.ts';
+import { mapInstanceAt } from '#core/runs/workflow/state/map-instance.ts';
+import { decodeFailure } from '#core/runs/workflow/state/failure.ts';
+import { hasAborted } from '#core/runs/workflow/state/aborted.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
+import { isInFlight, type Slot } from '#core/runs/workflow/state/slots.ts';
+import { ResultLost } from '#core/runs/workflow/state/value-errors.ts';
+import { valueOf } from '#core/runs/workflow/values/value.ts';
 import { evaluationOf, slotAt, stateOf, type EndedRun } from './ended-run.ts';
 import { keyOf, unknownEnd, type RecordedEnd, type Reference } from '../reference/expectation.ts';
 import { earlierExecutionAllowances } from './earlier-execution-allowances.ts';
@@ -22,7 +22,7 @@ import { referenceOf } from '../reference/reference-model.ts';
 import { assertSame, Violation } from '../violation.ts';
 import type { Execution, WorkflowCase } from '../workflow-case.ts';
 import { executionsOfHit, isHit, checkCache, sortedChunks } from './check-cache.ts';
-import { hasBegun } from '#core/workflow/state/has-begun.ts';
+import { hasBegun } from '#core/runs/workflow/state/has-begun.ts';
 
 /** Runs all checks of an ended run, and returns the state that its status must show. */
 export function checkRun(ended: EndedRun): string {

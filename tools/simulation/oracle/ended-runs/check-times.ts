@@ -1,9 +1,9 @@
 // Checks the timing of an ended run. Nothing may be sent or expired before its time (invariant P15). Nothing may be
 // sent late, or stay in its queue after it has expired (P32).
-import type { RetainedText } from '#core/workflow/state/unfetched-texts.ts';
-import { decodeFailure } from '#core/workflow/state/failure.ts';
-import { slotOf } from '#core/workflow/state/layout.ts';
-import { tickMs } from '#core/workflow/state/slots.ts';
+import type { RetainedText } from '#core/runs/workflow/state/unfetched-texts.ts';
+import { decodeFailure } from '#core/runs/workflow/state/failure.ts';
+import { slotOf } from '#core/runs/workflow/state/layout.ts';
+import { tickMs } from '#core/runs/workflow/state/slots.ts';
 import type { Task } from '../../canvas/canvas.ts';
 import type { FaultWindow } from '../../kernel/faults.ts';
 import { operatorAffectingFaults } from '../aftermath.ts';

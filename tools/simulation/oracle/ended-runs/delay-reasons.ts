@@ -1,6 +1,6 @@
 // Finds the legitimate reasons for which the operator may have sent a task late, such as `maxParallel`, `suspend` or a
 // full queue. The timing checker uses them as allowances for invariant P32.
-import { memberSlotOf } from '#core/workflow/state/layout.ts';
+import { memberSlotOf } from '#core/runs/workflow/state/layout.ts';
 import type { Allowed } from '../allowances.ts';
 import type { EndedRun } from './ended-run.ts';
 import { baseBackpressureLimit } from '../runs/backpressure-limit.ts';

@@ -1,9 +1,9 @@
 // Explains why an element may have run although the final record of its run says that it should have been skipped: it
 // ran before a data loss or in an earlier round, and executions are never undone.
-import type { Plan } from '#core/canvas/plan.ts';
-import { mapInstanceAt } from '#core/workflow/state/map-instance.ts';
-import type { StepMember } from '#core/workflow/state/expanded-map.ts';
-import { hasEnded, type SlotState } from '#core/workflow/state/slots.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import { mapInstanceAt } from '#core/runs/workflow/state/map-instance.ts';
+import type { StepMember } from '#core/runs/workflow/state/expanded-map.ts';
+import { hasEnded, type SlotState } from '#core/runs/workflow/state/slots.ts';
 import type { Allowed } from '../allowances.ts';
 import { slotAt, type EndedRun } from './ended-run.ts';
 import type { SentMessage } from '../workflow-case.ts';

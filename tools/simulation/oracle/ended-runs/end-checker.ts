@@ -1,7 +1,7 @@
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { distanceFromCurrentPass } from '#core/workflow/state/passes.ts';
-import { hasEnded, slotStateAt } from '#core/workflow/state/slots.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { distanceFromCurrentPass } from '#core/runs/workflow/state/passes.ts';
+import { hasEnded, slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { lateQueueMs } from '../../queue-names.ts';
 import type { WorldContext } from '../../world-context.ts';
 import { evaluationOf, stageOf, type WorldConditions } from './ended-run.ts';

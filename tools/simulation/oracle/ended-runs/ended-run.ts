@@ -1,12 +1,12 @@
 // The input of the checkers that examine a run after it has ended: the stored run, and the faults and timing of its
 // simulated world.
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { evaluate } from '#core/workflow/evaluate/evaluate.ts';
-import type { Evaluation } from '#core/workflow/evaluate/evaluation.ts';
-import { conditionEvaluatorOf } from '#core/workflow/decide/evaluate-conditions.ts';
-import { memberSlotOf } from '#core/workflow/state/layout.ts';
-import type { RunState } from '#core/workflow/state/run-state.ts';
-import { readSlot, type Slot } from '#core/workflow/state/slots.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { evaluate } from '#core/runs/workflow/evaluate/evaluate.ts';
+import type { Evaluation } from '#core/runs/workflow/evaluate/evaluation.ts';
+import { conditionEvaluatorOf } from '#core/runs/workflow/decide/evaluate-conditions.ts';
+import { memberSlotOf } from '#core/runs/workflow/state/layout.ts';
+import type { RunState } from '#core/runs/workflow/state/run-state.ts';
+import { readSlot, type Slot } from '#core/runs/workflow/state/slots.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import type { FaultWindow } from '../../kernel/faults.ts';
 import type { Aftermath } from '../aftermath.ts';

@@ -1,7 +1,7 @@
 // Observes every claim from a keyed queue. It checks the concurrency and rate limit of each key (invariant P40), and
 // passes the claim to the checkers of order (P41) and deduplication (P42).
 import { decodeTaskId } from '#core/base/task-id.ts';
-import type { TrafficRules } from '#core/traffic/traffic-rules.ts';
+import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { messageId } from '#io/brokers/message-text.ts';
 import type { KeyedQueueObserver } from '../../actors/worker-context.ts';

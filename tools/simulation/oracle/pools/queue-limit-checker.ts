@@ -1,7 +1,7 @@
 // Checks that workers obey the limits of a TaskQueue: `paused`, `maxInFlight` and `rateLimit` (invariant P27). It also
 // computes how many tasks may start soon, which limits the pods that a pool may request (P28).
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { encodeTrafficRules } from '#core/traffic/traffic-rules.ts';
+import { encodeTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { QueueLimits } from '../../pools/queue-limits.ts';
 import type { WorldContext } from '../../world-context.ts';
 import { anyFault, dataLossFaults } from '../aftermath.ts';

@@ -1,7 +1,7 @@
 import type { AheadStatus, PodStart } from '#core/resources/worker-pool/start-ahead.ts';
-import { defaultMaxIdleMs } from '#core/scaling/adaptive/wait-budget.ts';
-import { isForExpiry } from '#core/scaling/ahead/expiring-work.ts';
-import { typicalStartMs } from '#core/scaling/pod-start-time.ts';
+import { defaultMaxIdleMs } from '#core/pools/scaling/adaptive/wait-budget.ts';
+import { isForExpiry } from '#core/pools/scaling/ahead/expiring-work.ts';
+import { typicalStartMs } from '#core/pools/scaling/pod-start-time.ts';
 import type { PoolSwarmConfig } from '../../pools/pool-config.ts';
 import type { WorldContext } from '../../world-context.ts';
 import { anyFault } from '../aftermath.ts';

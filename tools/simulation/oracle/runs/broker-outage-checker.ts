@@ -1,7 +1,7 @@
 // Checks invariant P20: a run ends in time even while its broker is reachable but accepts no messages. It periodically
 // looks for runs that outlive a cancel or deadline, and for tasks that exceed their `waitLimit`.
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { isInFlight, readSlot, tickMs, type Slot } from '#core/workflow/state/slots.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import { isInFlight, readSlot, tickMs, type Slot } from '#core/runs/workflow/state/slots.ts';
 import type { Task } from '../../canvas/canvas.ts';
 import { Actor } from '../../kernel/actor.ts';
 import type { WorldContext } from '../../world-context.ts';

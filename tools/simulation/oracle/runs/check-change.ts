@@ -1,11 +1,11 @@
 // Checks every change of a stored run against the settings of its Workflow: cancel, `maxParallel`, `maxFailures`,
 // `suspend` and `deadline`. It also checks that completed tasks are not sent again after a data loss.
-import { signalKeyOf } from '#core/workflow/signals/signal.ts';
-import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { forEachTaskSlot } from '#core/workflow/state/layout.ts';
-import { positionsOf } from '#core/workflow/state/map-instance.ts';
-import { isInFlight, slotStateAt, tickMs } from '#core/workflow/state/slots.ts';
+import { signalKeyOf } from '#core/runs/workflow/signals/signal.ts';
+import type { AdvanceRequest, StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
+import { positionsOf } from '#core/runs/workflow/state/map-instance.ts';
+import { isInFlight, slotStateAt, tickMs } from '#core/runs/workflow/state/slots.ts';
 import { operatorAffectingFaults, type Aftermath } from '../aftermath.ts';
 import type { Findings } from '../findings.ts';
 import { checkNothingSentAfterAbort, checkMapParallel } from './check-element-limits.ts';

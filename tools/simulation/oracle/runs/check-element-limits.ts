@@ -1,12 +1,12 @@
 // Checks the limits on the elements of a canvas: nothing is sent after `maxFailures` has aborted an element, a map
 // stays within its `maxParallel`, and a batch returns one result for each item.
-import type { Plan } from '#core/canvas/plan.ts';
-import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
-import { mapInstancesOf, type MapInstance } from '#core/workflow/state/map-instance.ts';
-import { hasAborted } from '#core/workflow/state/aborted.ts';
-import { forEachTaskSlot, slotOf } from '#core/workflow/state/layout.ts';
-import { stepMemberOfSlot } from '#core/workflow/state/expanded-map.ts';
-import { isInFlight, slotStateAt, type SlotState } from '#core/workflow/state/slots.ts';
+import type { Plan } from '#core/runs/canvas/plan.ts';
+import type { AdvanceRequest, StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { mapInstancesOf, type MapInstance } from '#core/runs/workflow/state/map-instance.ts';
+import { hasAborted } from '#core/runs/workflow/state/aborted.ts';
+import { forEachTaskSlot, slotOf } from '#core/runs/workflow/state/layout.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { isInFlight, slotStateAt, type SlotState } from '#core/runs/workflow/state/slots.ts';
 import type { EndedRun } from '../ended-runs/ended-run.ts';
 import type { Reference } from '../reference/expectation.ts';
 import type { Findings } from '../findings.ts';

@@ -1,5 +1,5 @@
-import type { StoredRun } from '#core/workflow/state/advance.ts';
-import { hasEnded, readSlot, slotBytes, slotStateAt } from '#core/workflow/state/slots.ts';
+import type { StoredRun } from '#core/runs/workflow/state/advance.ts';
+import { hasEnded, readSlot, slotBytes, slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { assertSame, Violation } from '../violation.ts';
 
 type Outcomes = Pick<StoredRun, 'slots' | 'kept'>;

@@ -1,9 +1,9 @@
 // Checks invariant P19 for one queue: runs whose tasks are held by backpressure are served round-robin. Of two runs
 // with equal priority, neither gets far ahead. While a more urgent run has held tasks, the other sends only what it
 // already had permits for.
-import type { AdvanceRequest, StoredRun } from '#core/workflow/state/advance.ts';
-import type { Destination } from '#core/workflow/state/destination.ts';
-import { tickMs } from '#core/workflow/state/slots.ts';
+import type { AdvanceRequest, StoredRun } from '#core/runs/workflow/state/advance.ts';
+import type { Destination } from '#core/runs/workflow/state/destination.ts';
+import { tickMs } from '#core/runs/workflow/state/slots.ts';
 import { decodeOutboxEntry } from '#io/brokers/outbox-entry.ts';
 import { defaultPriority } from '#operator/engine/backpressure/backpressure.ts';
 import type { Allowed } from '../allowances.ts';

@@ -2,8 +2,8 @@
 // it allows, and they start in the order of their creation. A leaked permit would break P1, since a run would not end.
 // A deleted run counts while a worker runs one of its tasks, for the 30 s that a cancel waits.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { taskSlotOf } from '#core/workflow/state/layout.ts';
-import { isInFlight, readSlot } from '#core/workflow/state/slots.ts';
+import { taskSlotOf } from '#core/runs/workflow/state/layout.ts';
+import { isInFlight, readSlot } from '#core/runs/workflow/state/slots.ts';
 import type { WorkerFleet } from '../../actors/worker-fleet.ts';
 import type { StoredObject } from '../../servers/object-rules.ts';
 import type { WorldContext } from '../../world-context.ts';

@@ -2,7 +2,7 @@
 // timing of the tasks that follow.
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { isFinalResult, statusOf } from '#core/celery/results/result-meta.ts';
-import { memberSlotOf } from '#core/workflow/state/layout.ts';
+import { memberSlotOf } from '#core/runs/workflow/state/layout.ts';
 import { beginEventTimeoutMs, stateOfRevoked } from '#operator/engine/stopping/unstopped-tasks.ts';
 import { operatorAffectingFaults, type Aftermath } from '../aftermath.ts';
 import type { Findings } from '../findings.ts';

@@ -1,7 +1,7 @@
 // Checks that the tasks of a Celery client's canvases are sent neither early nor late (invariants P15, P32 and P39). It
 // compares the times at which tasks end with those at which the next messages reach their queue.
 import { isFinalResult } from '#core/celery/results/result-meta.ts';
-import { tickMs } from '#core/workflow/state/slots.ts';
+import { tickMs } from '#core/runs/workflow/state/slots.ts';
 import type { CanvasCase, PublishedMessage } from '../../sent-canvases/canvas-case.ts';
 import type { WorldContext } from '../../world-context.ts';
 import { allowedDelayMs } from '../ended-runs/check-times.ts';

@@ -1,0 +1,20 @@
+// Limits the demand of a queue to the tasks that its rate and concurrency limits allow to start within the next
+// seconds, so that a pool does not scale up for throttled tasks.
+import { startsWithin, type TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
+import type { QueueLoad } from './divide-demand.ts';
+
+/** How far ahead tasks count as demand. A new pod needs some seconds to start. */
+export const SOON_MS = 10_000;
+
+/** Returns the load without the tasks that the rules of their queue do not allow to start soon. */
+export function startingSoon(load: QueueLoad, rules: TrafficRules, nextInMs: number): QueueLoad {
+  const inFlight = [...load.inFlight.values()].reduce((sum, count) => sum + count, 0);
+  const starts = startsWithin(rules, { inFlight, nextAtMs: nextInMs }, 0, SOON_MS);
+  const waiting = Math.min(load.waiting, starts);
+  return { ...load, waiting, held: Math.min(load.held, starts - waiting) };
+}
+
+/** Whether the rate limit of a queue allows its next task to start soon. */
+export function isNextSoon(nextInMs: number): boolean {
+  return nextInMs <= SOON_MS;
+}

@@ -1,0 +1,61 @@
+// Builds the canonical text of a task call, from which the cache store hashes the key in the result cache.
+import { quote } from '#core/base/json-span.ts';
+import { canonicalJson, rawNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
+import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
+import { storedReferences, replaceReferences } from '#core/celery/values/large-value.ts';
+import { applicationHeadersOf, type Header } from '#core/queues/traffic/application-headers.ts';
+import type { Call } from '#core/runs/workflow/publish/call.ts';
+
+/** A longer argument is compared verbatim, because parsing it would take too much memory. */
+const maxParsedLength = 1024 * 1024;
+
+/** What decides the result of a call, besides its task and arguments. */
+export interface CallContext {
+  readonly version: string;
+  /** `binary` changes what a task returns. */
+  readonly isBinary: boolean;
+  /** The connection, and the queue's name in its broker. */
+  readonly queue: readonly [connection: string, name: string];
+  /** The headers that the caller set. */
+  readonly headers: Iterable<Header>;
+}
+
+/**
+ * The text whose SHA-256 is the cache key of a call. Equal calls give the same text: whitespace, escapes and key order
+ * are ignored, and a large value is identified by its content, not its location. A change of the format makes all
+ * stored entries miss.
+ */
+export function callKeyText({ task, args, kwargs }: Call, { version, isBinary, queue, headers }: CallContext): string {
+  const lines = applicationHeadersOf(headers).map(([name, value]) => quote(name) + canonical(value));
+  const head = stringifyJson([task, version, isBinary, queue, [...new Set(lines)].toSorted()]);
+  return [head, ...[kwargs, ...args].map(comparable)].join('\n');
+}
+
+/** The same for one item of a chunk or batch. `emptyKey` is the key of that call with no items. */
+export function itemKeyText(emptyKey: string, item: JsonText): string {
+  return `item of ${emptyKey}\n${comparable(item)}`;
+}
+
+function comparable(argument: JsonText): string {
+  const references = storedReferences(argument);
+  const text = replaceReferences(argument, references, (url, { slice, field }) =>
+    stringifyJson({ sha256: url.slice(-64), ...slice, ...(field && { field }) }),
+  );
+  const form = canonical(text);
+  // The count distinguishes a large value from text that looks like its digest. The length delimits the argument.
+  return `${references.length} ${form.length} ${form}`;
+}
+
+/** Numbers keep their text, since `1` and `1.0` are different values for a task in Python. */
+const asWritten: SourceReviver = (_key, value, { source }) =>
+  typeof value === 'number' && source !== undefined ? rawNumber(source) : value;
+
+function canonical(text: JsonText): string {
+  if (text.length > maxParsedLength) return text;
+  try {
+    return canonicalJson(parsePythonJson(text, asWritten));
+  } catch {
+    // The value is nested deeper than the stack allows.
+    return text;
+  }
+}
