@@ -1,7 +1,7 @@
 // Entry point of the operator process: reads the configuration and the Kubernetes credentials, starts the operator with
 // all controllers, and stops it on a termination signal.
 import { programCredentials } from '#io/kube/kubeconfig/load-kubeconfig.ts';
-import { openLog } from '#io/process/log.ts';
+import { openLog, openSynchronousLog } from '#io/process/log.ts';
 import { configOrExit, logUnhandledErrors, stopOnSignal } from '#io/process/setup.ts';
 import { scheduleStartupGc } from '#io/process/force-gc.ts';
 import { useNewestTimeZoneData } from '#io/process/time-zone-data.ts';
@@ -16,7 +16,7 @@ fitHeapToContainer();
 const config = configOrExit(parseConfig);
 const log = openLog(config);
 logUnhandledErrors(log);
-useNewestTimeZoneData((text) => log.warn({}, text));
+useNewestTimeZoneData((text) => openSynchronousLog(config).warn({}, text));
 
 const kubeConfig = configOrExit(programCredentials);
 const operator = await startOperator({ kubeConfig, config, log, setups: controllerSetups });

@@ -21,6 +21,11 @@ export function openLog(
   return pino(options, { write: (line) => void out.write(plainJson(line)) });
 }
 
+/** For a line that `execve` follows, which discards the writes that are still pending. */
+export function openSynchronousLog(config: Parameters<typeof openLog>[0]): Log {
+  return openLog(config, destination({ dest: 1, sync: true }));
+}
+
 interface ErrorFields {
   readonly type: string;
   readonly code?: unknown;

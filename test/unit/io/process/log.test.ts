@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import { describeError, openLog } from '#io/process/log.ts';
 
@@ -29,4 +30,15 @@ test('a log line cannot send control codes to a terminal, and is unchanged when 
 
   expect(lines[0]!.trimEnd()).not.toMatch(/[\x00-\x1f\x7f-\x9f\u202e]/);
   expect(JSON.parse(lines[0]!)).toMatchObject({ error, msg: 'a task failed', pod: 'p' });
+});
+
+test('a synchronous log keeps its line when the program is replaced while the thread pool is busy', () => {
+  const program = `
+    import { pbkdf2 } from 'node:crypto';
+    import { openSynchronousLog } from '#io/process/log.ts';
+    pbkdf2('', '', 1e9, 64, 'sha512', () => {});
+    openSynchronousLog({ logLevel: 'info', podName: 'p' }).warn({}, 'the last line');
+    process.execve(process.execPath, [process.execPath, '-e', ''], {});`;
+  const options = { cwd: import.meta.dirname, env: { UV_THREADPOOL_SIZE: '1' }, encoding: 'utf8' } as const;
+  expect(execFileSync(process.execPath, ['--input-type=module', '-e', program], options)).toContain('the last line');
 });
