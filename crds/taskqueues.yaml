@@ -1040,3 +1040,5 @@ spec:
                     description: One finding, with its evidence.
                   description: Why tasks wait, as far as the attempts on the pools of this queue show it, such as a hung task, a retry storm or a slower release. The figures are updated once a minute. Absent if there is nothing to report.
               description: The observed state of the queue.
+              default:
+                observedGeneration: 0

@@ -9691,6 +9691,6 @@ spec:
                   type: string
                   maxLength: 40960
               description: The state of the Workflow.
+              x-kubernetes-map-type: atomic
               default:
                 observedGeneration: 0
-              x-kubernetes-map-type: atomic

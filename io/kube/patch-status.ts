@@ -1,4 +1,5 @@
 // Updates the status subresource of a Kubernetes object with a JSON patch, under optimistic concurrency.
+import { defined } from '#core/base/defined.ts';
 import { parseJson, stringifyJson } from '#core/base/json-text.ts';
 import { isTrimmed } from '#core/resources/trimmed.ts';
 import { fieldManager } from './apply.ts';
@@ -11,7 +12,7 @@ import { withoutManagedFields } from './verbs.ts';
 const acceptMetadataOnly = 'application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1,application/json';
 
 /**
- * Replaces the fields of the object's status that `patch` contains, each as a whole. `null` removes a field; all others
+ * Replaces the fields of the object's status that `fields` contains, each as a whole. `null` removes a field; all others
  * stay. The write carries the resourceVersion of `object`, from which the patch was computed. If somebody changed the
  * object in between, the write fails with `Conflict` and changes nothing. Resolves to the written object: the known one
  * with the new metadata and status, because nothing else can have changed.
@@ -20,8 +21,10 @@ export async function patchStatus<T extends KubeObject & { readonly status?: obj
   client: KubeClient,
   resource: Resource,
   object: T,
-  patch: object,
+  fields: object,
 ): Promise<T> {
+  // The first write replaces the CRD's default status. Without an `observedGeneration`, kstatus takes an object as ready.
+  const patch = object.status === undefined ? { observedGeneration: 0, ...defined(fields) } : fields;
   const { name, namespace = '', resourceVersion } = object.metadata;
   const text = await client.call({
     method: 'PATCH',

@@ -13,7 +13,7 @@ export function parseObject(resource: Resource, text: string): KubeObject {
   return withoutManagedFields((resource.keepsNumberText === true ? parseJson(text) : JSON.parse(text)) as KubeObject);
 }
 
-/** Removes `managedFields`, and also the default status of a Workflow, which only says that it has none yet. */
+/** Removes `managedFields`, and also the default status, which only says that the object has none yet. */
 export function withoutManagedFields<T extends KubeObject>(object: T): T {
   const { status = {} } = object as { readonly status?: { readonly observedGeneration?: unknown } };
   if (status.observedGeneration === 0 && Object.keys(status).length === 1) Reflect.deleteProperty(object, 'status');

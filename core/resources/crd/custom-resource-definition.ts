@@ -89,7 +89,7 @@ const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
       'A WorkerPool runs identical worker pods for one or more TaskQueues. It selects their nodes, and can ' +
       'scale them with the load.',
     spec: () => withPatternMessages(toOpenApiSchema(workerPoolSpecSchema)),
-    status: () => ({ ...toOpenApiSchema(workerPoolStatusSchema), default: { observedGeneration: 0 } }),
+    status: () => toOpenApiSchema(workerPoolStatusSchema),
     rules: [workerPoolNameRule, workloadNameRule],
     scale: {
       specReplicasPath: '.spec.replicas',
@@ -102,8 +102,6 @@ const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
     spec: buildWorkflowSpecSchema,
     status: () => ({
       ...toOpenApiSchema(workflowStatusSchema),
-      // kstatus treats an object without a status as ready. This default makes it wait for the operator.
-      default: { observedGeneration: 0 },
       // Only the operator writes the status. Tracking a manager for each field would cost the API server a tenth of
       // each write.
       'x-kubernetes-map-type': 'atomic',
@@ -115,13 +113,13 @@ const kindDefinitions: Readonly<Record<ResourceKind, KindDefinition>> = {
     description:
       'A WorkflowTemplate is the spec of a Workflow with typed parameters. Each run supplies its own values.',
     spec: buildTemplateSpecSchema,
-    status: () => ({ ...toOpenApiSchema(workflowTemplateStatusSchema), default: { observedGeneration: 0 } }),
+    status: () => toOpenApiSchema(workflowTemplateStatusSchema),
     repeatsFields: true,
   },
   CronWorkflow: {
     description: 'A CronWorkflow starts Workflows periodically, on a cron schedule or at a fixed interval.',
     spec: () => withWorkflowFields(withPatternMessages(toOpenApiSchema(cronWorkflowSpecSchema))),
-    status: () => ({ ...toOpenApiSchema(cronWorkflowStatusSchema), default: { observedGeneration: 0 } }),
+    status: () => toOpenApiSchema(cronWorkflowStatusSchema),
     rules: [cronWorkflowNameRule],
   },
 };
@@ -185,7 +183,8 @@ export function buildObjectSchema(kind: ResourceKind): OpenApiSchema {
       metadata: { type: 'object' },
       // The subresource `scale` reads `replicas` as a number, so it must not be null.
       spec: withNullableKeys(spec(), scale === undefined ? [] : ['replicas']),
-      status: status(),
+      // kstatus treats an object without a status as ready. This default makes it wait for the operator.
+      status: { ...status(), default: { observedGeneration: 0 } },
     },
   };
 }

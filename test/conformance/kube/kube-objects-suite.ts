@@ -104,6 +104,15 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       expect(again.metadata).toEqual(metadata);
     });
 
+    test('the first write of a status keeps an `observedGeneration`, without which Helm and Flux stop waiting', async () => {
+      await patchStatus(world.client, resource, await create({ name: 'w' }), { state: 'Running' });
+      await patchStatus(world.client, resource, await create({ name: 'v' }), { observedGeneration: 1 });
+      expect([(await read('w'))?.status, (await read('v'))?.status]).toEqual([
+        { observedGeneration: 0, state: 'Running' },
+        { observedGeneration: 1 },
+      ]);
+    });
+
     test("the API server writes an object's status separately from its other fields", async () => {
       await create({ name: 'w' });
       expect(await edit('w', { status: { state: 'Odd' } })).not.toHaveProperty('status');
@@ -120,9 +129,9 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       const write = (over: WorkflowLike, patch: object): Promise<WorkflowLike> =>
         patchStatus<WorkflowLike>(world.client, resource, over, patch);
       const first = await write(created, { state: 'Running', step: 'a' });
-      expect(first.status).toEqual({ state: 'Running', step: 'a' });
+      expect(first.status).toEqual({ observedGeneration: 0, state: 'Running', step: 'a' });
       const second = await write(first, { step: null, result: { a: [null, { b: null }] } });
-      expect(second.status).toEqual({ state: 'Running', result: { a: [null, { b: null }] } });
+      expect(second.status).toEqual({ observedGeneration: 0, state: 'Running', result: { a: [null, { b: null }] } });
       // The second of them removes what is gone already; the third would change nothing.
       for (const late of [{ state: 'Late' }, { step: null }, { state: 'Running' }]) {
         expect(await failureOf(write(first, late))).toMatchObject({ code: 'Conflict', retryable: true });
@@ -152,7 +161,7 @@ export function kubeObjectsSuite(name: string, open: () => Promise<KubeWorld>): 
       const path = objectPath(resource, { namespace: world.namespace, name: first.metadata.name }, 'status');
       const patch = [{ op: 'replace', path: '/status/step', value: 'b' }];
       const shown = await edit('w', patch, { path, contentType: 'application/json-patch+json' });
-      expect(shown.status).toEqual({ state: 'Running', step: 'b' });
+      expect(shown.status).toEqual({ observedGeneration: 0, state: 'Running', step: 'b' });
     });
 
     test('the API server deletes an object only if the given UID and resourceVersion match, and its reply shows whether the object existed', async () => {

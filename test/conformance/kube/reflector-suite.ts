@@ -192,9 +192,9 @@ export function reflectorSuite(name: string, open: () => Promise<KubeWorld>): vo
       const known = get('first')!;
       const written = await patchStatus<WorkflowLike>(world.client, resource, known, { state: 'Running' });
       reflector.adopt(written);
-      expect(get('first')?.status).toEqual({ state: 'Running' });
+      expect(get('first')?.status).toEqual({ observedGeneration: 0, state: 'Running' });
       reflector.adopt(known);
-      expect(get('first')?.status).toEqual({ state: 'Running' });
+      expect(get('first')?.status).toEqual({ observedGeneration: 0, state: 'Running' });
       await remove('first');
       await untilGone('first');
       reflector.adopt(written);

@@ -44,6 +44,6 @@ test('the operator serves the namespace that it watches, and ignores the others'
   }
   await untilCondition(cluster.api, { kind: 'TaskQueue', namespace: 'team-a', name: 'cpu', reason: 'Ready' });
   await untilCondition(cluster.api, { kind: 'WorkerPool', namespace: 'team-a', name: 'cpu', reason: 'ScaledToZero' });
-  expect((await readObject(cluster.api, 'TaskQueue', 'team-b', 'cpu')).status).toBeUndefined();
+  expect((await readObject(cluster.api, 'TaskQueue', 'team-b', 'cpu')).status).toEqual({ observedGeneration: 0 });
   expect((await readObject(cluster.api, 'WorkerPool', 'team-b', 'cpu')).status).toEqual({ observedGeneration: 0 });
 });

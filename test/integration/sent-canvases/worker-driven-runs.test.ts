@@ -374,7 +374,7 @@ test("canvases beyond the operator's memory capacity wait in Redis, and do not b
   await operator.stop();
   await operate({ ARPEGGIO_MEMORY_BYTES: String(128 * 1024 * 1024) });
   for (const queue of ['stuck', 'served']) await lab.space.create('TaskQueue', queue, {});
-  await expect.poll(() => queueStatus('served')).toBeDefined();
+  await expect.poll(() => queueStatus('served')).toHaveProperty('conditions');
   const ids = await Promise.all(
     Array.from({ length: 1_150 }, () => site.send(call('gate', 'open', { queue: 'stuck' }))),
   );

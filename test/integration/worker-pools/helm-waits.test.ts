@@ -56,6 +56,20 @@ function release(name: string, spec: object, others: readonly object[] = []) {
   return shell(`helm upgrade --install ${name} ${chart} -n shop --wait --rollback-on-failure --timeout 150s`);
 }
 
+function releaseFollowing(name: string, followed: string, image: string, podLabels: object = {}) {
+  const labels = { app: followed };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'worker', image }] } };
+  const spec = { replicas: 0, selector: { matchLabels: labels }, template };
+  const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: followed }, spec };
+  const pool = { workloadRef: { name: followed }, runtime: 'Celery', celery: { app: 'shop' }, replicas: 1, podLabels };
+  return release(name, pool, [deployment]);
+}
+
+test.concurrent('`helm install --wait` fails for a following pool whose image cannot be pulled', async () => {
+  const { stderr } = await releaseFollowing('missing-pool', 'missing', 'shop:3', cannotBePulled);
+  expect(stderr).toMatch(/status: Failed, message: the image shop:3 cannot be pulled/);
+}, 400_000);
+
 test.concurrent.for([
   { name: 'fixed', size: { replicas: 2 } },
   { name: 'verified', size: { autoscaling: { minReplicas: 0, maxReplicas: 2 }, verifyTemplate: true } },
@@ -85,16 +99,8 @@ test.concurrent('a pool that is paused, is at zero or scales up from there does 
 test.concurrent("the manual's commands wait for the rollout of a followed Deployment", async () => {
   const page = readFileSync(join(REPOSITORY, 'docs/celery/following.md'), 'utf8');
   const commands = /```sh\n(generation\(\).*?)```/s.exec(page)![1]!.replaceAll(/kubectl \w+/g, '$& -n shop');
-  const releaseImage = (image: string) => {
-    const labels = { app: 'shop' };
-    const template = { metadata: { labels }, spec: { containers: [{ name: 'worker', image }] } };
-    const spec = { replicas: 0, selector: { matchLabels: labels }, template };
-    const deployment = { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'shop-worker' }, spec };
-    const pool = { workloadRef: { name: 'shop-worker' }, runtime: 'Celery', celery: { app: 'shop' }, replicas: 1 };
-    return release('shop-pool', pool, [deployment]);
-  };
   for (const image of ['shop:1', 'shop:2']) {
-    await releaseImage(image);
+    await releaseFollowing('shop-pool', 'shop-worker', image);
     expect(await shell(commands)).toMatchObject({ code: 0 });
     expect((await poolOf('shop-pool')).status).toMatchObject({ workload: { image }, template: { state: 'Verified' } });
   }

@@ -9692,7 +9692,7 @@ spec:
                   type: string
                   maxLength: 40960
               description: The state of the Workflow.
+              x-kubernetes-map-type: atomic
               default:
                 observedGeneration: 0
-              x-kubernetes-map-type: atomic
 {{- end }}
