@@ -158,6 +158,37 @@ def test_a_process_with_a_gpu_also_frees_reference_cycles_but_collects_nothing_f
     assert len(live) == 0
 
 
+@pytest.fixture
+def generations(monkeypatch):
+    """The generations that a process with a GPU collects, starting just after a full collection."""
+    monkeypatch.setattr(failed_tasks, 'loaded_cuda', lambda: True)
+    collect, collected = gc.collect, []
+    collect()
+    monkeypatch.setattr(gc, 'collect', lambda generation=2: collected.append(generation) or collect(generation))
+    monkeypatch.setattr(gc, 'get_threshold', lambda: (700, 10, 10))
+    return collected
+
+
+def test_ten_of_eleven_failures_collect_only_young_objects(generations):
+    for _ in range(12):
+        traced(lambda: fail_with_cycle(ValueError()))
+        assert len(live) == 0
+    assert generations == [*[1] * 10, 2, 1]
+
+
+@pytest.mark.parametrize('afterwards', [lambda: None, lambda: traced(lambda: 1)], ids=['alone', 'before an inner task'])
+def test_a_failed_task_frees_a_cycle_that_a_collection_has_promoted(generations, afterwards):
+    def run():
+        tensor = Tensor()
+        tensor.model = tensor
+        gc.collect(1)
+        afterwards()
+        raise ValueError
+
+    traced(run)
+    assert (len(live), generations) == (0, [1, 2])
+
+
 @pytest.mark.parametrize(
     ('message', 'expected'),
     [
@@ -199,6 +230,16 @@ def test_a_batch_that_runs_out_of_gpu_memory_runs_again_in_halves_once_that_memo
     outcome, calls = split('abcde', lambda batch: len(batch) <= 2, **options)
     assert outcome.retval == list('ABCDE')
     assert calls == [('abcde', 0), ('abc', 0), ('ab', 0), ('c', 0), ('de', 0)]
+
+
+def test_only_the_first_split_of_a_batch_collects_the_garbage_of_earlier_tasks(generations):
+    earlier = Tensor()
+    earlier.model = earlier
+    gc.collect(1)
+    del earlier
+    _, calls = split('abcd', lambda batch: len(batch) == 1)
+    assert [found for _, found in calls] == [1, 0, 0, 0, 0, 0, 0]
+    assert generations == [1, 2, 1, 1]
 
 
 def test_a_batch_fails_with_the_tasks_own_error_if_one_item_does_not_fit():

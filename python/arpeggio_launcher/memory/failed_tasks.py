@@ -21,23 +21,25 @@ from celery.exceptions import TaskPredicate
 from ..loaded_cuda import loaded_cuda
 from ..replacing import Wrapper
 from ..shared_with_operator import GPU_OUT_OF_MEMORY
+from .task_garbage import TaskScope, collect_garbage
 
 
 def free_after_failure(call: Wrapper, task: Any, task_id: str, args: Any, kwargs: Any, fields: Any) -> Any:
-    try:
-        outcome = call(task, task_id, args, kwargs, fields)
-    except BaseException as error:  # Such as the hard time limit of a coroutine or a greenlet.
-        if not loaded_cuda():
-            raise
-        escaped = error
-    else:
-        result, failure = outcome[:2]
-        if failure is not None:
-            # The result has another exception if the task's own cannot be pickled.
-            free_variables(failure.retval, getattr(result, 'exception', None))
-        return outcome
-    free_variables(escaped)
-    raise escaped
+    with TaskScope():
+        try:
+            outcome = call(task, task_id, args, kwargs, fields)
+        except BaseException as error:  # Such as the hard time limit of a coroutine or a greenlet.
+            if not loaded_cuda():
+                raise
+            escaped = error
+        else:
+            result, failure = outcome[:2]
+            if failure is not None:
+                # The result has another exception if the task's own cannot be pickled.
+                free_variables(failure.retval, getattr(result, 'exception', None))
+            return outcome
+        free_variables(escaped)
+        raise escaped
 
 
 def free_variables(*raised: object) -> None:
@@ -46,10 +48,10 @@ def free_variables(*raised: object) -> None:
     is_out_of_memory = any(map(_reports_out_of_memory, errors))
     for error in errors:
         _detach_frames(error, is_outermost=error is raised[0])
-    # A full collection takes 100 ms or more with a large library, and `retry` or `replace` alone is no failure.
+    # `retry` or `replace` alone is no failure.
     has_failed = any(error.__traceback__ and not isinstance(error, TaskPredicate) for error in errors)
     if is_out_of_memory or (has_failed and loaded_cuda()):
-        gc.collect()
+        collect_garbage(is_out_of_memory=is_out_of_memory)
     if is_out_of_memory:
         _empty_caches()
 
