@@ -1,5 +1,5 @@
 // Runs the migrations that come after a number stored in Redis, and stores the new number. The number is in the same
-// Redis as the data, so a backup has the number that fits its content (docs/decisions/0320-numbered-migrations.md).
+// Redis as the data, so a backup has the number that fits its content (docs/design/redis-data.md).
 import { randomUUID } from 'node:crypto';
 import type { Redis } from 'ioredis';
 

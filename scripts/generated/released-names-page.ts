@@ -48,7 +48,7 @@ function isShown(name: string, manual: string, words: ReadonlySet<string>): bool
 
 /** The text of the pages for users. `generated` has the new text of generated files, by path. */
 export function readManual(generated: ReadonlyMap<string, string>): string {
-  const pages = ['README.md', 'docs/*.md', 'docs/!(contribute|decisions)/**/*.md', 'charts/arpeggio/README.md'];
+  const pages = ['README.md', 'docs/*.md', 'docs/!(contribute|design)/**/*.md', 'charts/arpeggio/README.md'];
   const paths = globSync([...pages, 'charts/arpeggio/values.yaml'], { cwd: ROOT });
   return paths.map((path) => generated.get(path) ?? readFileSync(join(ROOT, path), 'utf8')).join('\n');
 }

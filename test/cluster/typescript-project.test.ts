@@ -1,5 +1,5 @@
 // TypeScript projects outside the checkout, from `arpeggio init` to results on real pods. `docker` is buildah, which
-// executes each generated Dockerfile. Decision 83 says what stands in for the base images.
+// executes each generated Dockerfile. `docs/design/packaging.md` says what stands in for the base images.
 import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import pg from 'pg';

@@ -60,7 +60,7 @@ test("no file name or exported name contains a word that the project's terminolo
 });
 
 test('the manual does not use the outdated term "small run" for a run that workers drive themselves', () => {
-  const pages = globSync(['README.md', 'docs/**/*.md'], { cwd: ROOT, exclude: ['docs/decisions'] });
+  const pages = globSync(['README.md', 'docs/**/*.md'], { cwd: ROOT });
   expect(pages.length).toBeGreaterThan(50);
   expect(pages.filter((page) => /\bsmall\s+runs?\b/i.test(readFileSync(join(ROOT, page), 'utf8')))).toEqual([]);
 });

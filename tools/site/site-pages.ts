@@ -42,7 +42,7 @@ export function sitePathOf(path: string): string {
 
 /** Pages for contributors are excluded from the search, because they would crowd out what users look for. */
 function isSearched(path: string): boolean {
-  return /^(README\.md|(docs\/(?!decisions|contribute)|charts|examples).*\.md)$/.test(path);
+  return /^(README\.md|(docs\/(?!design|contribute)|charts|examples).*\.md)$/.test(path);
 }
 
 function resolveLink(root: string, page: string, link: string): string {

@@ -1,6 +1,6 @@
 -- Records how a worker's attempts have ended, compares its pod with its siblings (the other pods of the pool), and
 -- decides whether the pod is ejected. Both runtimes call it, so ejection needs no operator. A worker calls it after each
--- failure, before it frees the slot, and otherwise about once a second (`docs/decisions/0117-workers-eject-themselves.md`).
+-- failure, before it frees the slot, and otherwise about once a second (`docs/design/ejection.md`).
 --
 -- KEYS: none. ARGV: two JSON objects, `HealthReporter` and `HealthReport` of `pod-health.ts`.
 -- Returns a `HealthVerdict`.

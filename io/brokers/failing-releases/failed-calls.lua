@@ -1,6 +1,6 @@
 -- Keeps the calls that a pool's release fails, and those of unknown tasks, as far as Redis has memory to spare. Workers
 -- of both runtimes call `keep`, and the operator calls `review`. The script judges nothing: the operator says which
--- tasks work and which fail (`docs/decisions/0275-the-calls-of-a-failing-release-are-kept.md`).
+-- tasks work and which fail (`docs/design/releases.md`).
 --
 -- The keys, after the prefix `arp:failing:<pool>`:
 -- - `:release`: a `PoolReleaseRecord`, without which no call is kept for its release.

@@ -53,7 +53,7 @@ export interface DocumentedInstall {
 
 /** Every install command of the manual, once. */
 export function documentedInstalls(way = /^/): readonly DocumentedInstall[] {
-  const pages = ['README.md', 'CONTRIBUTING.md', 'docs/!(decisions)/*.md', '{charts,cli,examples,python}/**/README.md'];
+  const pages = ['README.md', 'CONTRIBUTING.md', 'docs/!(design)/*.md', '{charts,cli,examples,python}/**/README.md'];
   const all = globSync(pages, { cwd: REPOSITORY })
     .toSorted()
     .flatMap((page) =>

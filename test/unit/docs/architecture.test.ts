@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
@@ -8,10 +8,13 @@ const page = readFileSync(join(root, 'docs/contribute/architecture.md'), 'utf8')
 
 test.each([
   { paths: ['docs/contribute/architecture.md'] },
+  { paths: ['docs/design/*.md'] },
   { paths: ['CONTRIBUTING.md', 'docs/contribute/recipes.md', 'docs/contribute/writing-tests.md'] },
 ])('every source file that the contributor docs mention exists: $paths', ({ paths }) => {
-  const text = paths.map((path) => readFileSync(join(root, path), 'utf8')).join('\n');
-  const named = [...text.matchAll(/`([a-z-]+\/[\w./-]+\.(?:ts|yaml|py|mjs))`/g)].map(([, file]) => file ?? '');
+  const text = globSync(paths, { cwd: root })
+    .map((path) => readFileSync(join(root, path), 'utf8'))
+    .join('\n');
+  const named = [...text.matchAll(/`([a-z-]+\/[\w./-]+\.(?:ts|yaml|py|mjs|lua))`/g)].map(([, file]) => file ?? '');
   expect(named.length).toBeGreaterThan(25);
   expect(named.filter((file) => !existsSync(join(root, file)))).toEqual([]);
 });

@@ -9,7 +9,7 @@ const canvasesField = /\bcanvases"?: *\{[^}]*\}|^( *)canvases: *(?:#.*)?(?:\n\1 
 test('every docs page, example and chart file that configures `canvases` on a TaskQueue also sets `workflowAfter`', () => {
   const files = globSync(
     ['README.md', '{docs,examples,python}/**/*.{md,yaml}', 'charts/*/{*.md,values.yaml,templates/NOTES.txt}'],
-    { cwd: REPOSITORY, exclude: ['**/node_modules', 'docs/decisions'] },
+    { cwd: REPOSITORY, exclude: ['**/node_modules'] },
   );
   const fields = files.flatMap((file) =>
     [...readFileSync(join(REPOSITORY, file), 'utf8').matchAll(canvasesField)].map(([field]) => `${file}: ${field}`),

@@ -44,8 +44,8 @@ describe('the documentation', () => {
   });
 
   test.each([
-    { index: 'docs/README.md', listed: /^docs\/(?!decisions\/)/ },
-    { index: 'docs/decisions/README.md', listed: /^docs\/decisions\// },
+    { index: 'docs/README.md', listed: /^docs\/(?!design\/)/ },
+    { index: 'docs/design/README.md', listed: /^docs\/design\// },
   ])('the index $index links to every page of its section', ({ index, listed }) => {
     const linked = [...withoutCode(index).matchAll(/\]\(([^)#]+)/g)].map(([, to = '']) => join(dirname(index), to));
     const ofPart = pages.filter((page) => listed.test(page) && page !== index);

@@ -1,6 +1,6 @@
 // Keeps compiled modules in the temporary folder, so that only the first thread or process of a worker compiles them.
 // A source file has one entry, which expires after a week. Without a usable folder every thread compiles.
-// An image may bring a second cache, which its build has filled (docs/decisions/0181-the-build-prepares-the-image.md).
+// An image may bring a second cache, which its build has filled (docs/design/packaging.md).
 import { hash, randomUUID } from 'node:crypto';
 import {
   existsSync,

@@ -1,5 +1,5 @@
 // Node's module hooks for task modules. They make `import 'arpeggio'` resolve to the API of the running worker, and
-// resolve and compile what Node cannot load by itself (docs/decisions/0151-projects-are-compiled-only-if-node-fails.md).
+// resolve and compile what Node cannot load by itself (docs/design/typescript-worker.md).
 import { readFileSync, realpathSync } from 'node:fs';
 import {
   createRequire,

@@ -1,5 +1,5 @@
 // Decides which files of the project in the current folder the installation of its dependencies can read. In doubt it
-// can read all of them, which costs only time (docs/decisions/0319-dependencies-have-their-own-layer.md).
+// can read all of them, which costs only time (docs/design/packaging.md).
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';

@@ -1,5 +1,5 @@
 // The last step in the build of a user's image. It fails the build if the tasks could not load what they import, and
-// keeps their compiled modules in the image (docs/decisions/0181-the-build-prepares-the-image.md).
+// keeps their compiled modules in the image (docs/design/packaging.md).
 import { existsSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';

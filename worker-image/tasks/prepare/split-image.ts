@@ -1,5 +1,5 @@
 // A step in the build of a user's image. It moves a part of the project out of the current folder, so that the part gets
-// its own layer (docs/decisions/0319-dependencies-have-their-own-layer.md).
+// its own layer (docs/design/packaging.md).
 //   split-image.mjs inputs TARGET LOCK_FILE   moves the files that the installation can read
 //   split-image.mjs dependencies TARGET       moves the installed packages
 import { lstatSync, lutimesSync, mkdirSync, readdirSync, renameSync, rmdirSync } from 'node:fs';

@@ -196,7 +196,7 @@ interface PodsReply {
  * Reads these pods, and the unacked sets of these names, also if they belong to other pods. A large fleet takes several
  * calls, since a script blocks all other clients. A pod's cordon, lease and unacked sets are read atomically, and the
  * shared hash after all cordons. A cordoned pod claims nothing, so one that seems idle is idle
- * (`docs/decisions/0024-pods-are-cordoned-before-scale-down.md`).
+ * (`docs/design/scaling.md`).
  */
 async function readSlices(
   readSlice: (request: object) => Promise<PodsReply & { readonly pods: number }>,
