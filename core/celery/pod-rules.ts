@@ -14,9 +14,9 @@ export function whyProbeFails(
 ): string | undefined {
   if (/celery.*\b(inspect|status|ping)\b/s.test(line))
     return 'it asks Celery through the broker, as celery inspect does; the pool restarts a hung worker itself';
+  if (keepsCommand) return undefined;
   if (commands.some((each) => hasWorkerName(line, each)))
     return 'it has the name that --hostname gives the worker, and the pool names each worker celery@POD';
-  if (keepsCommand) return undefined;
   if (/\b(pgrep|pidof|ps)\b.*celery/s.test(line)) return "it looks for Celery's command line, which the pool replaces";
   return /\.pid\b/.test(line) ? 'the pool writes no pidfile' : undefined;
 }

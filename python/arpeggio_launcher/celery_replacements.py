@@ -61,7 +61,7 @@ from .large_values.arguments import restore_task_names, retry_with_values
 from .large_values.results import mark_reference
 from .large_values.streamed_lists import replace_with_streams
 from .on_redis.replacements import replacements_for_redis
-from .replacing import Replacement, change, rely_on, wrap
+from .replacing import Replacement, Wrapper, change, rely_on, wrap
 from .request_placeholders import around_tasks
 from .request_placeholders.added_members import add_to_own_chord
 from .request_placeholders.own_ends import hold_own_end
@@ -72,6 +72,7 @@ from .settings.address_settings import hiding_user_names
 from .startup.child_processes import allow_children, end_with_parent
 from .unique.merged_calls import add_primary_id
 from .unique.primary_calls import record_own_end
+from .user_app import worker_name
 from .worker_parts import WorkerParts
 
 if TYPE_CHECKING:
@@ -108,6 +109,11 @@ class Replacements:
         yield from self._redis_client()
         if self._parts.pod.pool_type == 'prefork':
             yield from self._prefork()
+
+    def _if_named(self, wrapper: Wrapper) -> Wrapper | None:
+        """For a worker whose command has given it another name than `celery@POD`."""
+        pod = self._parts.pod
+        return partial(wrapper, pod) if pod.command_name != pod.node_name else None
 
     def _startup(self) -> Iterator[Replacement]:
         parts = self._parts
@@ -353,6 +359,7 @@ class Replacements:
         # Adds what the operator reads beside a result.
         yield wrap(
             'celery.backends.redis:RedisBackend._get_result_meta(self, result, state, traceback, request, format_date)',
+            self._if_named(worker_name.name_result),
             around_tasks.report_beside_result,
             base_classes.add_base_classes,
             client_ids.mark_whole_value if large else None,
@@ -392,8 +399,15 @@ class Replacements:
 
     def _remote_control(self) -> Iterator[Replacement]:
         parts, rabbit = self._parts, self._rabbit
+        # These two keep pods distinct whose command gives them all the same name.
+        yield wrap('celery.worker.pidbox:Pidbox.__init__(self, c)', self._if_named(worker_name.name_mailbox))
+        yield wrap('celery.events.dispatcher:EventDispatcher.__init__(self)', self._if_named(worker_name.name_events))
         # Keeps the commands that are stored for later workers up to date.
-        yield wrap('kombu.pidbox:Node.handle_message(self, body, message)', parts.catch_up.follow_command)
+        yield wrap(
+            'kombu.pidbox:Node.handle_message(self, body, message)',
+            self._if_named(worker_name.answer_to_both),
+            parts.catch_up.follow_command,
+        )
         # Applies remote control to scheduled and merged calls, and keeps the concurrency fixed.
         yield wrap(
             'kombu.pidbox:Node.handle(self, method, arguments)',
@@ -453,18 +467,16 @@ class Replacements:
 
     def _redis_client(self) -> Iterator[Replacement]:
         servers, full, addresses = self._servers, self._parts.full_redis, self._parts.servers
-        # These two repeat a call that Redis has refused. The first also runs a script with less work.
+        # These four repeat a call that Redis has refused. The first two also run a script with less work.
+        command = (partial(refused_calls.execute_command, full.find_handler), run_on_busy_connection)
+        transaction = partial(refused_calls.execute_transaction, full.find_handler)
+        # `name` is the first of `*args`. Sentry's wrapper requires it.
+        yield wrap('redis.client:Redis.execute_command(self, name)', refused_results.repeat_chord_command, *command)
+        yield wrap('arpeggio_launcher.connections.untraced_redis:UntracedRedis.execute_command(self)', *command)
         yield wrap(
-            'redis.client:Redis.execute_command(self)',
-            refused_results.repeat_chord_command,
-            partial(refused_calls.execute_command, full.find_handler),
-            run_on_busy_connection,
+            'redis.client:Pipeline.execute(self, raise_on_error)', refused_results.repeat_chord_transaction, transaction
         )
-        yield wrap(
-            'redis.client:Pipeline.execute(self, raise_on_error)',
-            refused_results.repeat_chord_transaction,
-            partial(refused_calls.execute_transaction, full.find_handler),
-        )
+        yield wrap('arpeggio_launcher.connections.untraced_redis:UntracedPipeline.execute(self)', transaction)
         # Keeps the source of a script, to repeat it.
         yield wrap('redis.client:Redis.register_script(self, script)', refused_calls.remember_script)
         # Reconnects after a failover or a refused password.

@@ -14,6 +14,8 @@ class Pod:
         self.uid = env.get('ARPEGGIO_POD_UID') or 'none'
         self.name = env.get('ARPEGGIO_POD_NAME') or self.uid
         self.node_name = 'celery@' + self.name
+        # The name that the command of an attached pod has given to the worker: see `user_app/worker_name.py`.
+        self.command_name = env.get('ARPEGGIO_COMMAND_NAME') or self.node_name
         self.cluster = env.get('ARPEGGIO_CLUSTER') or ''
         self.namespace = env.get('ARPEGGIO_POD_NAMESPACE') or ''
         self.worker_pool = env.get('ARPEGGIO_POOL') or ''

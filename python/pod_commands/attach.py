@@ -1,7 +1,8 @@
 """Runs at the start of each Python program of an attached pod, whose PYTHONPATH names the folder of this file.
 
 It gives the program the path that it would have had, and loads the launcher only if the program imports Celery. The
-init container writes it as `sitecustomize.py`, and as `celery.py` for programs that put another `sitecustomize` first.
+init container writes it as `sitecustomize.py`. A monitoring agent puts its own first, so this file also has the names
+of modules that those import before they need the path. Whichever copy runs first takes the folder off the path.
 """
 
 import _thread
@@ -19,14 +20,20 @@ def read(name: str) -> str:
         return os.fsdecode(file.read())
 
 
+def is_listed() -> bool:
+    """Whether the recorded value follows the folder, as it does if the Deployment has it in `env`."""
+    return bool(RECORDED) and OURS in os.environ.get('PYTHONPATH', '') + ':'
+
+
 def own_pythonpath() -> str:
     """The value that the variable would have without the pool."""
-    return ':'.join(RECORDED if each == FOLDER else each for each in os.environ.get('PYTHONPATH', '').split(':'))
+    path = os.environ.get('PYTHONPATH', '') + ':'
+    return path.replace(OURS if is_listed() else FOLDER + ':', RECORDED + ':')[:-1]
 
 
 def restore_path() -> None:
     """The variable stays, because this program may start the worker as a child."""
-    entries = [os.path.abspath(each) for each in RECORDED.split(':')] if own_pythonpath() else []
+    entries = [os.path.abspath(each) for each in RECORDED.split(':')] if own_pythonpath() and not is_listed() else []
     sys.path[:] = [entry for each in sys.path for entry in (entries if each == FOLDER else [each])]
 
 
@@ -55,20 +62,22 @@ class FirstImportOfCelery:
         return import_module('importlib.util').find_spec(name)
 
 
-def import_hidden_module(name: str) -> None:
+def import_hidden_module(name: str, this: object) -> None:
     """Imports the module that this file hides, which then takes its place."""
-    this = sys.modules.pop(name, None)
     try:
         import_module(name)
     except ImportError as error:
-        if error.name != name or name == 'celery':
+        if error.name != name or name != 'sitecustomize':
             raise
     finally:
         if this:
-            sys.modules.setdefault(name, this)
+            sys.modules.setdefault(name, this)  # type: ignore[arg-type]
 
 
 RECORDED = read('pythonpath')
+OURS = f'{FOLDER}:{RECORDED}:'
+# The launcher may need the hidden module itself.
+THIS = None if __name__ == '__main__' else sys.modules.pop(__name__, None)
 restore_path()
 sys.meta_path.insert(0, FirstImportOfCelery())  # type: ignore[arg-type]
 if 'ARPEGGIO_GPUS' in os.environ:
@@ -78,4 +87,4 @@ if os.getpid() == 1 and FILE == 'sitecustomize.py':
 if __name__ == '__main__':
     import_module('runpy').run_module('celery', run_name='__main__', alter_sys=True)
 else:
-    import_hidden_module(FILE[: -len('.py')])
+    import_hidden_module(FILE[: -len('.py')], THIS)

@@ -60,7 +60,7 @@ export async function launchCelery(options: LaunchOptions): Promise<LaunchedCele
   const python = options.python ?? (await celeryPython(options));
   const folder = await writeConnection(options);
   const workerArgs = ['--pool', pool, '--concurrency', String(concurrency), '-l', 'INFO', ...(options.args ?? [])];
-  const celeryArgs = ['-A', moduleOf(options), 'worker', ...workerArgs];
+  const celeryArgs = ['-A', moduleOf(options), 'worker', ...defaultNameOf(options), ...workerArgs];
   const attached = isAttached(options) ? await prepareAttachedPod(folder, { ...options.env }) : undefined;
   const command = commandOf(options, python, folder);
   const pod = startBoundProcess(withPrefix(options.commandPrefix, [...command, ...celeryArgs]), {
@@ -102,6 +102,11 @@ async function writeConnection(options: LaunchOptions): Promise<string> {
 function isAttached(options: LaunchOptions): boolean {
   const isDefault = process.env['ARPEGGIO_TEST_ATTACHED'] === '1' && options.launcher === undefined;
   return options.attached ?? (options.script !== undefined || isDefault);
+}
+
+/** A pod's host name is its name, so this is Celery's default there. */
+function defaultNameOf(options: LaunchOptions): readonly string[] {
+  return isAttached(options) ? ['-n', `celery@${options.podUid}`] : [];
 }
 
 function commandOf(options: LaunchOptions, python: string, folder: string): readonly [string, ...string[]] {

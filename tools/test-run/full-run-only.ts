@@ -17,6 +17,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/cluster/api-level.test.ts': 'the local control plane itself',
   'test/cluster/full-level.test.ts': 'the local cluster itself',
   'test/integration/tooling/site.test.ts': 'the manual as a site',
+  'test/integration/attached/monitoring-agents.test.ts': 'attached workers under four monitoring agents',
   'test/integration/package.test.ts': 'packaging',
   'test/integration/install/version-ranges.test.ts': 'the oldest and the newest Node, npm and pnpm',
   'test/integration/celery-pools/version-ranges.test.ts': 'the oldest and the newest Celery, redis-py and RabbitMQ',
@@ -190,6 +191,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/safeguards/beside-native-celery.test.ts': 'each safeguard under each stress',
   'test/integration/worker-pools/failing-release-backlog.test.ts':
     'each runtime on its second broker, with 20,000 calls',
+  'test/integration/attached/worker-name.test.ts': 'further pool types and releases, and a name that pods share',
   'test/integration/attached/attached-commands.test.ts': 'further commands and pool types, and Celery 5.2',
   'test/integration/celery-pools/celery-in-flight.test.ts': 'attached workers',
   'test/integration/celery-pools/celery-launcher.test.ts': 'the pace of eventlet, and of Celery 5.6',

@@ -12,11 +12,13 @@ import { escapeDollars, launcher } from './launcher.ts';
 export const attachFolder = '/etc/arpeggio/attach';
 export const terminationLog = '/dev/termination-log';
 
-/** Writes the files that `python/pod_commands/attach.py` reads. Only a container can see its image's PYTHONPATH. */
+/**
+ * Writes `python/pod_commands/attach.py` and the files that it reads. Only a container can see its image's PYTHONPATH.
+ * New Relic imports `pathlib` before it looks for another `sitecustomize`, which it cannot run on Python 3.15.
+ */
 const writeFiles = `set -e; cd ${attachFolder}
 printf %s "$PYTHONPATH" >pythonpath
-printf %s "$1" >sitecustomize.py
-printf %s "$1" >celery.py
+for name in sitecustomize celery opentelemetry ddtrace pathlib; do printf %s "$1" >$name.py; done
 shift; printf '%s\\000' "$@" >launcher
 umask 0; : >worker`;
 
@@ -57,7 +59,6 @@ while runs; do sleep 0.2 || sleep 1; done`;
  * it takes or sends a task, and point `celery purge` at no real queue.
  */
 const attachVariables = Object.entries({
-  PYTHONPATH: attachFolder,
   ARPEGGIO_STATE_DIR: attachFolder,
   CELERY_BROKER_READ_URL: `${notAttachedText}://`,
   CELERY_BEAT_MAX_INTERVAL: notAttachedText,
@@ -72,6 +73,11 @@ export function withAttachment(
   words: readonly string[],
 ): PodRuntime {
   const volume = { name: attachContainer, emptyDir: {} };
+  const ownPath = env.findLast(({ name }) => name === 'PYTHONPATH')?.value;
+  const ours = [
+    { name: 'PYTHONPATH', value: ownPath ? `${attachFolder}:${ownPath}` : attachFolder },
+    ...attachVariables,
+  ];
   return {
     ...runtime,
     folders: [...runtime.folders, { mountPath: attachFolder, volume }],
@@ -87,7 +93,7 @@ export function withAttachment(
       terminationMessagePolicy: 'FallbackToLogsOnError',
     },
     container: {
-      env: [...env.filter(({ name }) => !attachVariables.some((ours) => ours.name === name)), ...attachVariables],
+      env: [...env.filter(({ name }) => !ours.some((each) => each.name === name)), ...ours],
       startupProbe: {
         exec: { command: ['sh', '-c', awaitOnline] },
         periodSeconds: 1,

@@ -7,7 +7,6 @@ connected is brought into the same state.
 from __future__ import annotations
 
 import contextlib
-import copy
 import json
 import os
 import signal
@@ -16,9 +15,8 @@ from importlib import import_module
 from typing import Any, Callable, Iterator
 
 from celery import Celery, signals
-from celery.utils.nodenames import default_nodename
+from celery.utils.nodenames import default_nodename, worker_direct
 from celery.worker.worker import WorkController
-from kombu.pidbox import Node
 
 from ..coroutines.receivers import SIGNALS, await_receivers
 from ..liveness.hang_guard import HangGuard
@@ -52,29 +50,15 @@ def attach(
         stack.enter_context(_launcher_for(pod, app))
         signals.worker_ready.connect(_stop_if_signal_was_missed)
         ours = {
-            'hostname': pod.node_name,
             'queues': pod.queues,
             'concurrency': pod.slots,
             'prefetch_multiplier': pod.prefetch,
             'without_gossip': True,
         }
         init(**{**options, **dict.fromkeys(('exclude_queues', 'autoscale', 'beat', 'purge')), **ours})
-        if options.get('hostname'):
-            _also_answer_as(default_nodename(options['hostname']))
+        if app.conf.worker_direct:  # Clients know this name from events and replies.
+            app.amqp.queues.select_add(worker_direct(pod.node_name))
         worker.start = _closing(stack.pop_all())(worker.start)
-
-
-def _also_answer_as(name: str) -> None:
-    """The pool names its workers, but a liveness script of the app pings the name that the command gave."""
-    handle = Node.handle_message
-
-    def handle_message(node: Node, body: dict[str, Any], message: object = None) -> Any:
-        if name in (body.get('destination') or ()):
-            node = copy.copy(node)
-            node.hostname = name
-        return handle(node, body, message)
-
-    Node.handle_message = handle_message
 
 
 @contextlib.contextmanager
@@ -92,6 +76,7 @@ def _pod_for(app: Celery, options: dict[str, Any]) -> Pod:
     pool_type = type_of(options.get('pool') or options.get('pool_cls') or pool_of_app) or in_spec.pool_type
     os.environ['ARPEGGIO_CELERY'] = json.dumps({**in_spec.options, 'pool': pool_type})
     os.environ['ARPEGGIO_APP_RESULT_BACKEND'] = os.environ.get('CELERY_RESULT_BACKEND', '')
+    os.environ['ARPEGGIO_COMMAND_NAME'] = default_nodename(options.get('hostname'))
     if not in_spec.options.get('devices'):
         slots = 1 if pool_type == 'solo' else _concurrency_of(app, options) or in_spec.slots
         os.environ['ARPEGGIO_CONCURRENCY'] = str(slots)

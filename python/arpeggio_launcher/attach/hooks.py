@@ -76,11 +76,12 @@ class _Hooks:
         self._app_name = app
         return find_app(app, *args, **kwargs)
 
-    def _attach(self, init: Callable[..., None], worker: Any, app: Any = None, *_hostname: str, **options: Any) -> None:
+    def _attach(self, init: Callable[..., None], worker: Any, app: Any = None, *hostname: str, **options: Any) -> None:
         from .attached_worker import attach
 
         self._container.claim()
         app = app or worker.app
+        options.update(zip(['hostname'], hostname))
         # The programs that tasks start get the app's own variable.
         os.environ['PYTHONPATH'] = self._own_pythonpath()
         if not os.environ['PYTHONPATH']:

@@ -19,6 +19,7 @@ from arpeggio_celery.redis_deadlines import add_deadlines
 from ..pod import Pod
 from .plain_url import escaped_url, plain_url
 from .trusted_authorities import TrustedAuthorities
+from .untraced_redis import UntracedRedis
 
 TIMEOUTS = {'socket_timeout': 5, 'socket_connect_timeout': 5}
 # Unlike Celery, redis-py 3 leaves the percent escapes in a URL's password unless it is told to decode them.
@@ -92,7 +93,8 @@ class Servers:
         return {'master_name': master.strip(), 'sentinel_kwargs': options}
 
     def _connect(self, url: str, sentinels: Mapping[str, Any]) -> Redis:
-        client = self._master_of(url, sentinels) if _names_sentinels(url) else Redis.from_url(url, **URL_OPTIONS)
+        is_managed = _names_sentinels(url)
+        client = self._master_of(url, sentinels) if is_managed else UntracedRedis.from_url(url, **URL_OPTIONS)
         add_deadlines(client.connection_pool)
         return client
 
@@ -106,7 +108,7 @@ class Servers:
             password=unquote(addresses[0].password or '') or None,
             **TIMEOUTS,
             **({**self.trust, 'ssl': True} if self.sentinel_tls else {}),
-        ).master_for(sentinels['master_name'])
+        ).master_for(sentinels['master_name'], redis_class=UntracedRedis)
 
     def _prefix_on_rabbitmq(self) -> str:
         return broker_prefix(self.results_prefix, unquote(urlsplit(self.broker_url).path[1:]) or '/')

@@ -13,6 +13,7 @@ from redis import ConnectionPool, Redis
 from redis.client import Pipeline
 from redis.exceptions import ResponseError
 
+from ..connections.untraced_redis import UntracedRedis
 from ..shared_with_operator import FULL_REDIS_PATTERN, RUN_COMMANDS_LUA
 
 # See `io/redis/bounded-writes.lua` and `io/redis/reserve.lua`.
@@ -94,7 +95,7 @@ def run_in_script(client: Redis, commands: Sequence[Command], mode: str, own_key
             args = ('EVALSHA', at, *args[2:])
         arguments += [len(args), *args]
     # A plain client adds no prefix a second time, and its pipeline does not lead back here.
-    with Redis(connection_pool=client.connection_pool).pipeline(transaction=False) as pipe:
+    with UntracedRedis(connection_pool=client.connection_pool).pipeline(transaction=False) as pipe:
         pipe.eval('local scripts = {}\n' + functions + RUN_COMMANDS_LUA, 0, *arguments)
         (replies,) = pipe.execute(raise_on_error=False)
     if isinstance(replies, Exception):

@@ -23,6 +23,7 @@ from ..startup.restart import children_of
 
 MAX_MISSED_CHECKS = 12
 PR_SET_PDEATHSIG = 1
+SIGRTMAX = 64
 # The shared bytes. The first changes every second while the worker is online and runs Python.
 PULSE, HAS_TASK = 0, 1
 
@@ -59,6 +60,10 @@ class HangGuard:
     def arm(self) -> None:
         """Starts the watch. Until the worker is online, it may take any amount of time."""
         self._shared[PULSE] = 1
+        if os.getpid() == 1:
+            # From its own namespace, process 1 gets only signals that it handles. A handler in C needs no GIL.
+            libc = ctypes.CDLL(None)
+            libc.signal(SIGRTMAX, libc._exit)
 
     def pulse_for_ever(self, has_task: Callable[[], bool]) -> None:
         """Runs in a thread of the worker."""
@@ -88,7 +93,8 @@ class HangGuard:
                 )
                 for child in set(children_of(worker)) - {os.getpid()}:
                     os.kill(child, signal.SIGKILL)
-                os.kill(worker, signal.SIGKILL)
+                for each in (SIGRTMAX, signal.SIGCONT) if worker == 1 else (signal.SIGKILL,):
+                    os.kill(worker, each)
 
 
 def _release_free_memory() -> None:

@@ -12,7 +12,7 @@ import contextlib
 from typing import TYPE_CHECKING, Callable
 
 from celery import signals
-from celery.utils.nodenames import worker_direct
+from celery.utils.nodenames import gethostname, worker_direct
 from kombu.transport.redis import Channel
 
 from ..connections.redis_errors import REDIS_ERRORS
@@ -45,7 +45,9 @@ def unbind_direct_queue_at_shutdown(
     queue: str,
 ) -> None:
     bind(channel, exchange, routing_key, pattern, queue)
-    if queue != worker_direct(parts.pod.node_name).name:
+    is_of_this_pod = gethostname().partition('.')[0] in parts.pod.command_name  # Other pods need a shared name's entry.
+    names = [parts.pod.node_name, *([parts.pod.command_name] if is_of_this_pod else [])]
+    if all(queue != worker_direct(name).name for name in names):
         return
     key = parts.servers.broker_prefix + channel.keyprefix_queue % (exchange,)
     entry = channel.sep.join([routing_key, pattern or '', queue])

@@ -15,6 +15,7 @@ from celery.exceptions import TaskRevokedError
 from celery.worker import state
 from redis import Redis
 
+from ..connections.untraced_redis import UntracedRedis
 from ..full_redis.refused_calls import is_redis_full
 from ..shared_with_operator import MAX_COPIED_STATE_BYTES, MERGED_INTO_FIELD, STORE_IF_UNCHANGED_LUA
 
@@ -31,7 +32,7 @@ def copy_state(backend: Backend, primary_id: str, merged_ids: list[str]) -> None
         desired = {each: _revoked(backend) if each in state.revoked else shared for each in merged_ids}
         copies = {each: {**meta, MERGED_INTO_FIELD: primary_id} for each, meta in desired.items()}
         # Copies are optional. Without MULTI, a full Redis does not make the watcher wait (`refused_calls.py`).
-        with backend.client.pipeline(transaction=False) as pipe:
+        with _client_of(backend).pipeline(transaction=False) as pipe:
             _store_unless_final(backend, pipe, copies)
             for reply in pipe.execute(raise_on_error=False):
                 if isinstance(reply, Exception) and not is_redis_full(reply):
@@ -41,12 +42,16 @@ def copy_state(backend: Backend, primary_id: str, merged_ids: list[str]) -> None
 def store_revoked(backend: Backend, primary_id: str) -> None:
     """Stores REVOKED for a primary call whose replacement is terminated before the task that has its id."""
     if isinstance(backend, RedisBackend):
-        _store_unless_final(backend, backend.client, {primary_id: _revoked(backend)})
+        _store_unless_final(backend, _client_of(backend), {primary_id: _revoked(backend)})
+
+
+def _client_of(backend: RedisBackend) -> Redis:
+    return UntracedRedis(connection_pool=backend.client.connection_pool)
 
 
 def _shared_state(backend: RedisBackend, primary_id: str) -> dict[str, Any] | None:
     """None for a final state: each merged call ends by itself, so that its callbacks run."""
-    text = backend.get(backend.get_key_for_task(primary_id))
+    text = _client_of(backend).get(backend.get_key_for_task(primary_id))
     meta = backend.decode(text) if text else None
     # A duplicate that has become the primary call may still have a copy of the former one's state.
     if not meta or MERGED_INTO_FIELD in meta:
@@ -65,7 +70,7 @@ def _revoked(backend: RedisBackend) -> dict[str, Any]:
 def _store_unless_final(backend: RedisBackend, client: Redis, desired: dict[str, dict[str, Any]]) -> None:
     all_keys = [backend.get_key_for_task(task_id) for task_id in desired]
     keys, arguments = [], []
-    for (task_id, fields), key, text in zip(desired.items(), all_keys, backend.mget(all_keys)):
+    for (task_id, fields), key, text in zip(desired.items(), all_keys, _client_of(backend).mget(all_keys)):
         stored, meta = backend.decode(text) if text else {}, {**fields, 'task_id': task_id}
         if stored.get('status') not in states.READY_STATES and stored != meta:
             keys.append(key)

@@ -9,6 +9,7 @@ it terminates the call's tasks. A task that ends within a second is never polled
 from __future__ import annotations
 
 import json
+import os
 import threading
 import time
 from dataclasses import dataclass, field
@@ -22,6 +23,7 @@ from kombu.pidbox import Node
 from kombu.utils.functional import maybe_list
 
 from .. import shared_with_operator as shared
+from ..pod import Pod
 from ..pod_status import log
 from .awaiting_calls import LAST, AwaitingCall, awaiting_calls_of, is_awaited
 from .outcome import NotShared, Outcome
@@ -148,7 +150,7 @@ class Watcher:
         """Terminates by remote control: only Celery's loop can be sure that a process has not started another task."""
         for request in running:
             if not getattr(request, 'arpeggio_is_terminated', False):
-                task.app.control.revoke(request.id, terminate=True, destination=[request.hostname])
+                task.app.control.revoke(request.id, terminate=True, destination=[Pod(os.environ).node_name])
                 request.arpeggio_is_terminated = True
 
 

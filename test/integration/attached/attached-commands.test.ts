@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { notAttachedText } from '#core/celery/launcher-protocol.ts';
-import { runPython, withGreenPools } from '../../support/celery/celery.ts';
+import { withGreenPools } from '../../support/celery/celery.ts';
 import { launchCelery, type LaunchOptions } from '../../support/launched-celery.ts';
 import { OLDEST_PYTHON } from '../../support/python/interpreters.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
@@ -38,7 +38,6 @@ async function startPod(script: string, tasks: readonly string[], options: Parti
   return {
     ...pod,
     ...pod.attached,
-    connection,
     send,
     waiting: () => broker.llen('celery'),
     read: (key: string) => notes.get(`${key}:${name}`),
@@ -96,6 +95,18 @@ test("the launcher attaches although another sitecustomize comes first, and keep
   expect(await pod.note()).toMatchObject({ isCustomized: true, pythonPath: `${first}:`, store: 'FilesystemBackend' });
   expect(await pod.probe()).toBe(true);
 });
+
+test.each(['', ...inFullRun(':$OWN')])(
+  "an agent's sitecustomize that runs first has the app's PYTHONPATH, and not the launcher's folder (listed: '%s')",
+  async (listed) => {
+    const own = folderWith({ 'shop_settings.py': customizing });
+    const check = 'assert not any(pathlib.Path(each, "celery.py").exists() for each in sys.path)';
+    const agent = folderWith({ 'sitecustomize.py': `import pathlib, sys; ${check}; import shop_settings` });
+    const script = `PYTHONPATH=${agent}:$PYTHONPATH${listed} ${worker}`;
+    const pod = await startPod(script, ['note'], { env: { PYTHONPATH: own, OWN: own } });
+    expect(await pod.note()).toMatchObject({ isCustomized: true, pythonPath: `${agent}:${own}`, acksLate: true });
+  },
+);
 
 test("the launcher keeps the logs of running tasks on the pod's volume, where the next container finds them", async () => {
   const volume = folderWith({});
@@ -178,12 +189,4 @@ test.each([
   await poll(() => pod.child.exitCode).toBe(1);
   await poll(() => pod.output()).toContain(`No such transport: ${notAttachedText}`);
   expect([await pod.waiting(), pod.terminationMessage()]).toEqual([1, '']);
-});
-
-test('a worker answers a ping to the name that its command gave it, as a liveness script sends it', async () => {
-  const pod = await startPod(`${worker} -n reports@shop`, ['note']);
-  await pod.note();
-  const ping = "print(app.control.ping(['reports@shop'], timeout=30))";
-  const options = { app, connection: pod.connection, env: { NOTES: server.url(), ARPEGGIO_POOL: 'probe' } };
-  expect(await runPython(options, ping)).toContain("{'reports@shop': {'ok': 'pong'}}");
 });

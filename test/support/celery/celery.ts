@@ -200,6 +200,13 @@ export const withOpenTelemetry: readonly string[] = [
 /** The newest release with Sentry, whose integration wraps each task and its tracer. */
 export const withSentry: readonly string[] = [...releases['5.7.0'], 'sentry-sdk==3.1.0'];
 
+/** The newest release with Django and the agents of OpenTelemetry, Sentry, New Relic and Datadog. */
+export const withMonitoringAgents: readonly string[] = [
+  ...withSentry,
+  ...['django==6.1.4', 'newrelic==14.5.0', 'ddtrace==4.18.1', 'opentelemetry-distro==0.67b2'],
+  ...['celery', 'django', 'redis'].map((each) => `opentelemetry-instrumentation-${each}==0.67b2`),
+];
+
 /** The newest release as `pip install celery` installs it, without a Redis client. */
 export const plainCelery: readonly string[] = ['celery==5.7.0', 'kombu==5.7.0', 'billiard==4.3.2'];
 

@@ -21,7 +21,13 @@ describe('the pod of a pool with `workloadRef` and no `celery.app`', () => {
     expect(followed({ container }).worker).toMatchObject(container);
   });
 
-  test("has a last init container that sees the app's PYTHONPATH, while the worker's leads to the launcher", () => {
+  test("keeps a probe that depends on the worker's name", () => {
+    const readinessProbe = { exec: commandOf('test -f /tmp/mail.alive') };
+    const container = { command: commandOf('celery -A shop worker -n mail@%h').command, readinessProbe };
+    expect(followed({ container }).worker).toMatchObject({ readinessProbe });
+  });
+
+  test("has a last init container that sees the app's PYTHONPATH, which the worker has after the launcher's folder", () => {
     const env = Object.entries({
       PYTHONPATH: '/src',
       CELERY_BROKER_URL: 'redis://own',
@@ -34,7 +40,10 @@ describe('the pod of a pool with `workloadRef` and no `celery.app`', () => {
     expect(init).toMatchObject({ name: 'arpeggio-attach', image: 'shop:1', imagePullPolicy: 'Never' });
     expect(init?.resources).toEqual({ limits: { memory: '1Gi' } });
     expect(init?.env).toContainEqual({ name: 'PYTHONPATH', value: '/src' });
-    expect(result.env).toMatchObject({ ...Object.fromEntries(env), PYTHONPATH: init?.volumeMounts?.[0]?.mountPath });
+    expect(result.env).toMatchObject({
+      ...Object.fromEntries(env),
+      PYTHONPATH: `${init?.volumeMounts?.[0]?.mountPath}:/src`,
+    });
     expect(result.worker.command).toEqual('celery -A shop worker -Q cpu -c 4'.split(' '));
     expect(result.worker).toHaveProperty('lifecycle.preStop.exec.command.0', 'sh');
   });
