@@ -22,6 +22,8 @@ export interface BeatFacts extends Omit<PoolReadyFacts, 'replicas' | 'readyRepli
   readonly beat?: BeatStatus;
   /** Describes the pods outside of pools that run a beat of the same app. */
   readonly otherBeats?: readonly string[];
+  /** Describes a pod of the followed Deployment, for whose end the beat of an attached pool waits. */
+  readonly followedPod?: string | undefined;
 }
 
 /** Returns the `BeatSending` condition for what was observed. */
@@ -62,7 +64,7 @@ function sendingVerdict(pod: string, { beat, otherBeats = [] }: BeatFacts): Verd
   );
 }
 
-function noSenderVerdict({ reading, pods }: BeatFacts, problem: string | undefined): Verdict {
+function noSenderVerdict({ reading, pods, followedPod }: BeatFacts, problem: string | undefined): Verdict {
   // A ready pod may be able to reach Redis although the operator cannot.
   if (reading === undefined && pods.some(({ isReady }) => isReady))
     return verdict(
@@ -71,6 +73,12 @@ function noSenderVerdict({ reading, pods }: BeatFacts, problem: string | undefin
       problem ?? 'the Redis that stores the state of the beat schedule is not responding',
     );
   if (problem !== undefined) return verdict('False', 'BeatCannotRun', problem);
+  if (followedPod !== undefined && pods.some(({ isReady }) => isReady))
+    return verdict(
+      'False',
+      'Standby',
+      `${followedPod} runs the same beat; the pool's sends once all such pods are gone`,
+    );
   return verdict(
     'False',
     'BeatStarting',

@@ -42,6 +42,10 @@ class Pod:
         self.connection_folder = env.get('ARPEGGIO_CONNECTION_DIR') or '/etc/arpeggio/connection'
         # A volume of the pod, which outlives the container.
         self.state_folder = env.get('ARPEGGIO_STATE_DIR') or '/tmp'
+        # In the beat pod of an attached pool, the name of the beat's state in Redis.
+        self.beat_name = env.get('ARPEGGIO_BEAT') or ''
+        # Exists in an attached worker pod once its command has started a beat as another process.
+        self.beat_mark = os.path.join(self.state_folder, f'arpeggio-beat-{self.uid}')
         # The value of `celery -A`. Empty if the app's own program creates the worker.
         self.app_name = ''
         # In an attached pod, the arguments that the container's command has given to the worker.

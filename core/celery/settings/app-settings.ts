@@ -204,7 +204,7 @@ const workingWithCaveats: readonly SettingVerdict[] = [
   works('broker_heartbeat', 'On RabbitMQ the default is 20 seconds, except with `celery.pool: solo`.'),
   works('worker_direct', 'The queue is named after the pod, so it has no consumer once that pod is deleted.'),
   notCompared('worker_state_db', 'The file is lost with the pod, unless it is on a volume.'),
-  works('beat_scheduler', "A pool's beat [does not support RedBeat](beat.md)."),
+  works('beat_scheduler', 'See [schedulers](beat.md#schedulers).'),
   notCompared(
     `cache_backend cache_backend_options result_exchange result_exchange_type result_persistent database_url
     database_engine_callback database_table_schemas

@@ -12,6 +12,7 @@ export const beatSendingReasons = {
   SecondBeat:
     'The beat pod is sending the periodic tasks, and a pod outside the pools runs Celery beat for the same app. ' +
     'If both use one broker, every entry is sent twice.',
+  Standby: 'The beat pod has loaded, and sends once the followed Deployment has no pods, which run the same beat.',
   BeatStarting: 'The beat pod is starting. Periodic tasks that are due are delayed until it runs.',
   BeatCannotRun: 'No periodic tasks are being sent, because the beat pod cannot start. The message gives the cause.',
   BrokerRefuses: 'A periodic task is due but has not been sent, because the broker is unreachable or rejects it.',

@@ -130,7 +130,7 @@ export const celeryWorkerSchema = z
       .describe(
         "Runs the app's celery beat in a separate pod, which has no GPU and keeps running when the pool scales " +
           'to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the ' +
-          'defaults.',
+          "defaults. Without app, that pod runs the container's own command without its worker.",
       ),
     remoteControl: remoteControlSchema,
     failOnStartupError: z
@@ -198,8 +198,8 @@ export const celeryWorkerSchema = z
           'own command starts the worker, so give the options there',
       },
       {
-        rule: 'has(self.app) || !has(self.beat)',
-        message: 'beat needs app; to run only the beat, add a second pool with app, beat and replicas: 0',
+        rule: 'has(self.app) || !has(self.beat) || !has(self.beat.scheduler)',
+        message: "beat.scheduler needs app; without it the container's own command starts the beat, so give -S there",
       },
     ],
   });

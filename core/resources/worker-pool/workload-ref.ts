@@ -78,7 +78,10 @@ export const workerCommandSchema = z.strictObject({
     .min(1)
     .exactOptional()
     .describe('The concurrency of the command, the app or else the pool. The pool scales by it.'),
-  hasBeat: z.boolean().exactOptional().describe('Whether the command has --beat, which a pool ignores.'),
+  hasBeat: z
+    .boolean()
+    .exactOptional()
+    .describe('Whether the command also starts a beat, which worker pods do not run.'),
 });
 
 export const workloadStatusSchema = z

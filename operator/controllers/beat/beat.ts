@@ -8,6 +8,7 @@ import {
   type StoredBeatState,
   type BeatStatus,
 } from '#core/resources/worker-pool/beat-status.ts';
+import { isAttached } from '#core/resources/worker-pool/celery-worker.ts';
 import { beatNameOf } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import { reportCause } from '#core/reports/why/status-causes.ts';
@@ -27,9 +28,11 @@ import {
 } from '../../connections/connection-state.ts';
 import type { Controller, Requeue } from '../../control/controller.ts';
 import { StatusWriter } from '../../control/status-writer.ts';
+import { beatStateNameOf, withAttachedBeat } from '../../desired/attached-beat.ts';
 import { buildBeatDeployment } from '../../desired/beat-deployment.ts';
 import { connectionVersionFor } from '../../desired/connection-version.ts';
 import { mountsOf } from '../../desired/connection-volume.ts';
+import type { DesiredDeployment } from '../../desired/deployment.ts';
 import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
 import { buildWithWorkload } from '../../desired/workload/workload-deployment.ts';
 import {
@@ -46,9 +49,10 @@ import type { ControllerDeps } from '../controller-deps.ts';
 import { DeploymentApplier } from '../worker-pool/deployment-applier.ts';
 import { DigestKey } from '../worker-pool/digest-key.ts';
 import { LauncherProvider } from '../worker-pool/launcher-provider.ts';
+import { ServiceReader } from '../workload/service-reader.ts';
 import { WorkloadReader } from '../workload/workload-reader.ts';
 import { BeatOutcomes } from './beat-outcomes.ts';
-import { OtherBeats } from './other-beats.ts';
+import { OtherBeats, type FoundBeats } from './other-beats.ts';
 
 /** How often Redis is polled. There is no notification when a beat has sent a task. */
 const pollIntervalMs = 5_000;
@@ -69,6 +73,7 @@ interface BeatDeployer {
   readonly replicaSets: ReplicaSetReader;
   readonly workload: WorkloadReader;
   readonly otherBeats: OtherBeats;
+  readonly services: ServiceReader;
 }
 
 interface TrackedBeat {
@@ -103,14 +108,14 @@ export class BeatController implements Controller {
     if (celery?.beat === undefined) return this.#removeBeat(key, pool);
     const isWatching = Object.values({ ...this.#beats }).every(({ isSynced }) => isSynced);
     const isKnown = isWatching && !(await this.#deployerOf(key).workload.isPending(pool));
-    const facts = isKnown ? await this.#applyAndObserve(pool, String(celery.app)) : undefined;
+    const facts = isKnown ? await this.#applyAndObserve(pool, beatStateNameOf(pool.spec)) : undefined;
     if (facts === undefined) return { requeueAfterMs: startupPollIntervalMs };
     return facts.problem?.reason === 'Deleting' ? undefined : this.#report(key, facts);
   }
 
   /**
-   * Applies the Deployment and reads the beat's state. Returns undefined while the connection is being opened, because
-   * it is not yet known whether anything is wrong.
+   * Applies the Deployment and reads the beat's state. Returns undefined while the connection is being opened, or
+   * while it is unknown whether the followed Deployment has pods.
    */
   async #applyAndObserve(pool: WorkerPool, app: string): Promise<BeatFacts | undefined> {
     const { reflectors, connections, config } = this.#deps;
@@ -119,8 +124,9 @@ export class BeatController implements Controller {
     const connection = queues.ok
       ? stateForQueues(connections.get(queues.value.ref), queues.value.queueNames)
       : undefined;
-    if (connection?.state === 'Opening') return undefined;
-    const applied = queues.ok ? await this.#apply(pool, queues.value, connection) : queues;
+    const others = await this.#deployerOf(keyOf(pool)).otherBeats.find(pool, this.#deps);
+    if (connection?.state === 'Opening' || others === undefined) return undefined;
+    const applied = queues.ok ? await this.#apply(pool, queues.value, connection, others) : queues;
     const reading = await readBeatState(connection, app);
     const beat =
       reading && connection?.state === 'Ready' ? await this.#statusOf(pool, reading, connection.connection) : undefined;
@@ -132,7 +138,7 @@ export class BeatController implements Controller {
       image: pool.spec.image ?? config.workerImage,
       ...(await this.#observePods(keyOf(pool), applied)),
       ...defined({ reading, beat }),
-      otherBeats: await this.#deployerOf(keyOf(pool)).otherBeats.find(pool, this.#deps),
+      ...others,
     };
   }
 
@@ -168,6 +174,7 @@ export class BeatController implements Controller {
     pool: WorkerPool,
     { ref, queueNames }: PoolQueues,
     state: ConnectionState | undefined,
+    others: FoundBeats,
   ): Promise<Result<Deployment, PoolProblem>> {
     const { config } = this.#deps;
     const { metadata, spec } = pool;
@@ -197,15 +204,26 @@ export class BeatController implements Controller {
     const existing = await applier.find(`${metadata.namespace}/${beatNameOf(metadata.name)}`);
     const seen = { deployment: existing, pods: this.#beats.pods.group(key), replicas: inputs.replicas };
     const version = connectionVersionFor(state.connection, await this.#digestKey.get(), existing);
-    return launcher.apply(pool, seen, ({ mountsLauncher }) =>
-      applier.apply(
-        buildWithWorkload(buildBeatDeployment, pool, followed.value, { ...inputs, ...version, mountsLauncher }),
-        {
-          existing,
-          ownerUid: metadata.uid,
-        },
-      ),
+    return launcher.apply(pool, seen, async ({ mountsLauncher }) => {
+      const built = buildWithWorkload(buildBeatDeployment, pool, followed.value, {
+        ...inputs,
+        ...version,
+        mountsLauncher,
+      });
+      return applier.apply(await this.#adapt(built, pool, others), { existing, ownerUid: metadata.uid });
+    });
+  }
+
+  async #adapt(built: DesiredDeployment, pool: WorkerPool, others: FoundBeats): Promise<DesiredDeployment> {
+    if (!isAttached(pool.spec)) return built;
+    const labels = { ...built.spec.template.metadata?.labels };
+    const services = await this.#deployerOf(keyOf(pool)).services.selecting(
+      pool.metadata.namespace,
+      labels,
+      this.#deps,
     );
+    const selectors = services.map(({ spec }) => ({ ...spec?.selector }));
+    return withAttachedBeat(built, pool, { selectors, isStandby: others.followedPod !== undefined });
   }
 
   #deployerOf(key: string): BeatDeployer {
@@ -215,6 +233,7 @@ export class BeatController implements Controller {
       replicaSets: new ReplicaSetReader(this.#deps),
       workload: new WorkloadReader(this.#deps),
       otherBeats: new OtherBeats(),
+      services: new ServiceReader(),
     };
     this.#deployers.set(key, deployer);
     return deployer;

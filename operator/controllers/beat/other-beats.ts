@@ -4,6 +4,8 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { resources } from '#io/kube/resource.ts';
 import { isOtherApp } from '#core/celery/command-line/worker-settings.ts';
+import { isAttached } from '#core/resources/worker-pool/celery-worker.ts';
+import { workloadKindOf } from '#core/resources/worker-pool/workload-ref.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { commandsOf, type Container } from '../../desired/workload/workload-template.ts';
 import type { ControllerDeps } from '../controller-deps.ts';
@@ -11,18 +13,27 @@ import type { ControllerDeps } from '../controller-deps.ts';
 /** The operator does not watch the pods of others, so it lists them: less often in a namespace with many. */
 const minIntervalMs = 30_000;
 const intervalPerPodMs = 1_000;
+/** Nothing sends between the end of the last followed pod and the next list. */
+const standbySpeedUp = 10;
 
 export interface ListedPod extends KubeObject {
   readonly spec?: { readonly containers?: readonly Container[] };
 }
 
+export interface FoundBeats {
+  readonly otherBeats: readonly string[];
+  /** A pod that runs the command of an attached pool, and so its beat, even while it terminates. */
+  readonly followedPod: string | undefined;
+}
+
 /** Remembers the other beats of one pool. */
 export class OtherBeats {
-  #found: readonly string[] = [];
+  #found: FoundBeats | undefined;
   #nextListAtMs = 0;
 
-  /** Describes each other beat. After an error, it returns those that were found before. */
-  async find(pool: WorkerPool, { client, log, nowMs, term }: ControllerDeps): Promise<readonly string[]> {
+  /** After an error, it returns what was found before. For an attached pool, that is undefined at first. */
+  async find(pool: WorkerPool, { client, log, nowMs, term }: ControllerDeps): Promise<FoundBeats | undefined> {
+    if (!isAttached(pool.spec)) this.#found ??= { otherBeats: [], followedPod: undefined };
     if (nowMs() < this.#nextListAtMs) return this.#found;
     const { namespace, name } = pool.metadata;
     const scope = {
@@ -33,17 +44,20 @@ export class OtherBeats {
     };
     this.#nextListAtMs = nowMs() + minIntervalMs;
     try {
-      const { objects } = await listObjects<ListedPod & { readonly beat?: string | undefined }>(
+      const { objects } = await listObjects<ListedPod & Partial<Record<'beat' | 'followed', string | undefined>>>(
         client,
         scope,
         term,
         (pod) => ({
           metadata: { name: pod.metadata.name },
           beat: describeOtherBeat(pod, pool),
+          followed: describeFollowedPod(pod, pool),
         }),
       );
-      this.#found = objects.flatMap(({ beat }) => beat ?? []);
-      this.#nextListAtMs = nowMs() + Math.max(minIntervalMs, objects.length * intervalPerPodMs);
+      const followedPod = objects.find(({ followed }) => followed !== undefined)?.followed;
+      this.#found = { otherBeats: objects.flatMap(({ beat }) => beat ?? []), followedPod };
+      const intervalMs = Math.max(minIntervalMs, objects.length * intervalPerPodMs);
+      this.#nextListAtMs = nowMs() + intervalMs / (followedPod === undefined ? 1 : standbySpeedUp);
     } catch (error) {
       log.debug({ namespace, name, err: error }, 'could not look for other pods that run Celery beat');
     }
@@ -55,11 +69,20 @@ export class OtherBeats {
 export function describeOtherBeat({ metadata, spec }: ListedPod, pool: WorkerPool): string | undefined {
   if (metadata.deletionTimestamp !== undefined || !spec?.containers?.some((each) => runsBeat(each, pool)))
     return undefined;
+  const owner = ownerOf(metadata);
+  return `pod ${metadata.name}${owner === undefined ? '' : ` of ${owner}`}`;
+}
+
+function describeFollowedPod({ metadata }: ListedPod, { spec }: WorkerPool): string | undefined {
+  const followed = `${workloadKindOf(spec)} ${spec.workloadRef?.name}`;
+  return isAttached(spec) && ownerOf(metadata) === followed ? `pod ${metadata.name} of ${followed}` : undefined;
+}
+
+function ownerOf(metadata: ListedPod['metadata']): string | undefined {
   const [owner] = metadata.ownerReferences ?? [];
   const hash = metadata.labels?.['pod-template-hash'];
-  if (owner === undefined) return `pod ${metadata.name}`;
-  const title = hash === undefined ? `${owner.kind} ${owner.name}` : `Deployment ${owner.name.replace(`-${hash}`, '')}`;
-  return `pod ${metadata.name} of ${title}`;
+  if (owner === undefined) return undefined;
+  return hash === undefined ? `${owner.kind} ${owner.name}` : `Deployment ${owner.name.replace(`-${hash}`, '')}`;
 }
 
 /** If a script hides the app, the image stands for it. */
@@ -69,6 +92,7 @@ function runsBeat(container: Container, { spec }: WorkerPool): boolean {
   return commandsOf(container).some(({ role, options, script = '' }) => {
     const isBeat = role === undefined ? /(\b|_|celery)beat\b/.test(script) : role === 'beat' || options.has('--beat');
     const app = options.get('--app');
-    return isBeat && (app === undefined || app.includes('$') ? hasSameImage : !isOtherApp(app, spec.celery?.app));
+    const isHidden = app === undefined || app.includes('$') || isAttached(spec);
+    return isBeat && (isHidden ? hasSameImage : !isOtherApp(app, spec.celery?.app));
   });
 }

@@ -164,9 +164,7 @@ function unservedWork(
   return [
     unserved.length > 0 &&
       `consumes ${unserved.join(', ')}, which no pool serves: add a TaskQueue for each to spec.queues`,
-    hasBeat &&
-      !facts.hasBeat &&
-      'also runs Celery beat, which no pool runs: set spec.celery.beat in a pool with spec.celery.app',
+    hasBeat && !facts.hasBeat && 'also runs Celery beat, which no pool runs: set spec.celery.beat',
   ].filter((each) => each !== false);
 }
 

@@ -1,14 +1,12 @@
 // The controller for `spec.workloadRef` of WorkerPools. It watches the Deployment that a pool follows, and writes
 // `status.workload`. That changes the pool's effective spec, which the other controllers then act on.
 import { defined } from '#core/base/defined.ts';
-import { canonicalJson } from '#core/base/json-text.ts';
 import { isSameJson } from '#core/base/same-json.ts';
 import { beatNameOf } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { maxWorkloadEntries, type WorkloadStatus } from '#core/resources/worker-pool/workload-ref.ts';
 import { fieldManager } from '#io/kube/apply.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
-import { listObjects } from '#io/kube/list.ts';
 import { keyOf, nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
 import { Reflector } from '#io/kube/reflector.ts';
@@ -20,17 +18,12 @@ import { beatGroup, followingGroup } from '../../observed/object-groups.ts';
 import type { Deployment } from '../../observed/observed-objects.ts';
 import { wireNameOf } from '../../observed/task-queues.ts';
 import type { ControllerDeps, ControllerSetup } from '../controller-deps.ts';
+import { listServicesEveryMs, ServiceReader } from './service-reader.ts';
 import { workloadResourceOf } from './workload-reader.ts';
 import { isFollowed, judgeWorkload } from './workload-status.ts';
 
-/** Services are listed and not watched, because they change rarely and the operator has no other use for them. */
-const listServicesEveryMs = 300_000;
 /** While the Deployment is gone or paused, the template comes from the pool's own one, whose changes are not followed. */
 const keptRecheckMs = 10_000;
-
-interface Service extends KubeObject {
-  readonly spec?: { readonly selector?: Readonly<Record<string, string>> };
-}
 
 /** Each watch is for one name, so the operator never receives a Deployment that no pool follows. */
 interface Watch {
@@ -38,7 +31,7 @@ interface Watch {
   readonly resource: Resource;
   readonly deployments: Reflector<Deployment>;
   readonly stop: () => Promise<void>;
-  servicesListed?: { readonly labels: string; readonly atMs: number; readonly names: string[] };
+  readonly services: ServiceReader;
 }
 
 export function createWorkloadController(deps: ControllerDeps): ControllerSetup {
@@ -176,7 +169,7 @@ class WorkloadController implements Controller {
       aborter.abort();
       return running;
     };
-    const watch = { name, resource, deployments, stop };
+    const watch = { name, resource, deployments, stop, services: new ServiceReader() };
     this.#watches.set(key, watch);
     return watch;
   }
@@ -200,20 +193,7 @@ class WorkloadController implements Controller {
   }
 
   async #servicesOf(watch: Watch, namespace: string, labels: Readonly<Record<string, string>>): Promise<string[]> {
-    const { client, nowMs, term } = this.#deps;
-    const known = watch.servicesListed;
-    const now = { labels: canonicalJson(labels), atMs: nowMs() };
-    if (known?.labels === now.labels && now.atMs < known.atMs + listServicesEveryMs) return known.names;
-    const selects = ({ spec }: Service): boolean => {
-      const wanted = Object.entries({ ...spec?.selector });
-      return wanted.length > 0 && wanted.every(([label, value]) => labels[label] === value);
-    };
-    const list = await listObjects<Service>(client, { resource: resources.services, namespace }, term);
-    const names = list.objects
-      .filter(selects)
-      .map(({ metadata }) => metadata.name)
-      .slice(0, maxWorkloadEntries);
-    watch.servicesListed = { ...now, names };
-    return names;
+    const services = await watch.services.selecting(namespace, labels, this.#deps);
+    return services.slice(0, maxWorkloadEntries).map(({ metadata }) => metadata.name);
   }
 }

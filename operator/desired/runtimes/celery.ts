@@ -64,13 +64,13 @@ export function celeryRuntime(pool: WorkerPool, inputs: CeleryInputs): PodRuntim
   };
 }
 
-/** The command of a pool's beat container. The launcher adds the path of the state file. */
+/** The command of a pool's beat container, unless that is attached. The launcher adds the path of the state file. */
 export function beatCommand(
   { celery }: WorkerPoolSpec,
   mountsLauncher: boolean,
 ): Pick<PodRuntime['container'], 'command' | 'args'> {
-  if (celery?.beat === undefined || celery.app === undefined) throw new Error('the pool has no celery.beat');
-  const { scheduler } = celery.beat;
+  if (celery?.app === undefined) return {};
+  const { scheduler } = { ...celery.beat };
   const options = ['--loglevel', 'INFO', ...(scheduler === undefined ? [] : ['--scheduler', scheduler])];
   return commandOf(celery.command ?? ['python'], ['-A', celery.app, 'beat', ...options], celery, mountsLauncher);
 }

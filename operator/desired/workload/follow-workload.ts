@@ -333,7 +333,7 @@ function commandChangeOf({ command = [], args = [] }: Container, own: WorkerPool
 
 function whyReplaced(name: string, own: WorkerPoolSpec): string | undefined {
   // The start script may need these. The launcher replaces them in the worker.
-  if (isAttached(own) && celeryVariables.some((each) => each === name)) return undefined;
+  if (isAttached(own) && [...celeryVariables, 'CELERY_WORKER_BEAT'].includes(name)) return undefined;
   return whyLauncherReplaces(name, own);
 }
 

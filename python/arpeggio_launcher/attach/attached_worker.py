@@ -22,7 +22,6 @@ from ..coroutines.receivers import SIGNALS, await_receivers
 from ..liveness.hang_guard import HangGuard
 from ..pod import Pod
 from ..pod_status import is_stopping
-from ..settings.other_apps import forget_backend
 from ..settings.pool_type import type_of
 from ..startup.image_check import import_celery, refuse_release
 from .container import Container
@@ -112,12 +111,7 @@ def _launcher_for(pod: Pod, app: Celery) -> Iterator[None]:
             each.receivers.sort(key=lambda receiver, keys=keys: receiver[0] in keys)
             each.sender_receivers_cache.clear()
         await_receivers(lambda: pod.pool_type)
-        parts.settings.other_apps.adopt(app)
-        forget_backend(app)
-        app._pool = None
-        if 'amqp' in vars(app):
-            app.amqp._producer_pool = None
-            vars(app.amqp).pop('send_task_message', None)
+        parts.settings.other_apps.adopt_used(app)
         yield
 
 

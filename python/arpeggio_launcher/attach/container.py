@@ -32,19 +32,26 @@ class Container:
         self._record = Path(folder, 'worker')
         # True in the worker and its forks.
         self.is_claimed = False
+        # The pid of the worker, or in a beat pod of the beat, that `has_stopped` has last seen.
+        self.last_claimant = 0
         # Registered before the app's own functions, so it runs after them.
         atexit.register(self._release)
 
-    def claim(self) -> None:
+    def claim(self, refusal: str = ONE_WORKER) -> None:
         with self._record.open() as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             if self._worker():
-                self.refuse(ONE_WORKER)
+                self.refuse(refusal)
             self._record.write_text(_identity_of(os.getpid()))
         self.is_claimed = True
         if is_stopping():
             log('the worker does not start, because its container is stopping')
             sys.exit(128 + signal.SIGTERM)
+
+    def has_stopped(self) -> bool:
+        """Whether the container is stopping and its worker has ended. The container may end with the first exit."""
+        self.last_claimant = self._worker() or self.last_claimant
+        return is_stopping() and not _identity_of(self.last_claimant)
 
     def is_run_by_hand(self) -> bool:
         """Whether this program runs beside a ready worker in a session of its own, as with `kubectl exec`."""

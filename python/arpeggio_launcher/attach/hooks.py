@@ -21,10 +21,6 @@ from ..shared_with_operator import GKE_DRIVER_FOLDER, NOT_ATTACHED_TEXT
 from ..startup.image_check import require_celery_release
 from .container import Container
 
-NO_BEAT = (
-    'the container starts a Celery beat, and every pod would send the schedule again: remove it from the command, '
-    'and run it in a pool with spec.celery.app and spec.celery.beat'
-)
 NO_DETACH = (
     'the container starts its worker with --detach or celery multi: start one worker in the foreground, or give each '
     'worker a pool with spec.celery.app'
@@ -67,7 +63,7 @@ class _Hooks:
             'celery.bin.celery': lambda module: _wrap(module, self._remember_app, 'find_app'),
             'celery.worker.worker': lambda module: _wrap(module.WorkController, self._attach, '__init__'),
             'celery.bin.worker': lambda module: _wrap(module, partial(self._refuse, NO_DETACH), 'detach'),
-            'celery.beat': lambda module: _wrap(module.Service, partial(self._refuse, NO_BEAT), 'start'),
+            'celery.beat': lambda module: _wrap(module.Service, self._start_beat, 'start'),
             'celery.bin.purge': lambda module: _wrap(module.purge, self._skip_purge, 'callback'),
             'celery.app.control': lambda module: _wrap(module.Control, self._skip_purge, 'purge', 'discard_all'),
         }
@@ -77,16 +73,25 @@ class _Hooks:
         return find_app(app, *args, **kwargs)
 
     def _attach(self, init: Callable[..., None], worker: Any, app: Any = None, *hostname: str, **options: Any) -> None:
+        app = app or worker.app
+        if Pod(os.environ).beat_name:
+            from .attached_beat import replace_worker
+
+            replace_worker(app, options, self._container)
         from .attached_worker import attach
 
         self._container.claim()
-        app = app or worker.app
         options.update(zip(['hostname'], hostname))
         # The programs that tasks start get the app's own variable.
         os.environ['PYTHONPATH'] = self._own_pythonpath()
         if not os.environ['PYTHONPATH']:
             del os.environ['PYTHONPATH']
         attach(partial(init, worker, app), worker, app, self._app_name, options, self._container)
+
+    def _start_beat(self, start: Callable[..., None], service: Any, *args: Any, **kwargs: Any) -> None:
+        from .attached_beat import start_beat
+
+        start_beat(partial(start, service, *args, **kwargs), service, self._container)
 
     def _refuse(self, sentence: str, *_args: object, **_kwargs: object) -> NoReturn:
         self._container.refuse(sentence)

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import os
 import threading
 import time
 from dataclasses import dataclass, field
@@ -134,7 +135,7 @@ class Lease:
         if batch_load.latest_size > 1:  # Plain tasks need a slot each, also after a batch.
             report['batchSizes'] = dict(batch_load.sizes)
         if self.command:
-            report['command'] = self.command
+            report['command'] = {**self.command, **({'hasBeat': True} if os.path.exists(self.pod.beat_mark) else {})}
         replaced = self.replacement_report()
         if replaced:
             report['replaced'] = replaced

@@ -93,6 +93,15 @@ class OtherApps:
             if self.own_url(other.conf, 'result_backend'):
                 forget_backend(other)
 
+    def adopt_used(self, app: Celery) -> None:
+        """Also drops the connections that the app has made with its own settings."""
+        self.adopt(app)
+        forget_backend(app)
+        app._pool = None
+        if 'amqp' in vars(app):
+            app.amqp._producer_pool = None
+            vars(app.amqp).pop('send_task_message', None)
+
     def _preferring_own(self, name: str, original: property) -> property:
         return original.getter(lambda conf: self.own_url(conf, name) or original.__get__(conf))
 

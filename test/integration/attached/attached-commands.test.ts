@@ -167,7 +167,6 @@ test('a purge that somebody runs beside a ready worker is carried out, and a sec
 
 test.each([
   { what: 'two workers', script: `${worker} & ${worker} & wait`, says: 'more than one Celery worker' },
-  { what: 'a beat', script: `${celery} beat -s /dev/null & sleep 600`, says: 'starts a Celery beat' },
   { what: '--detach', script: `${worker} --detach; sleep 600`, says: 'with --detach or celery multi' },
   ...inFullRun(
     { what: 'multi', script: `${celery} multi start a --pidfile= --logfile=; sleep 600`, says: 'celery multi' },

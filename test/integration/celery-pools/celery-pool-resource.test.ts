@@ -105,7 +105,11 @@ describe('the API server rejects an invalid Celery WorkerPool, and says how to f
     { why: 'no app', spec: { runtime: 'Celery', image: 'a' }, says: 'needs celery.app' },
     { why: 'Celery settings without an app', spec: { ...celery, celery: {} }, says: 'needs celery.app' },
     { why: 'arguments without an app', spec: { ...following, celery: { args: ['-E'] } }, says: 'need app' },
-    { why: 'a beat without an app', spec: { ...following, celery: { beat: {} } }, says: 'beat needs app' },
+    {
+      why: 'a scheduler without an app',
+      spec: { ...following, celery: { beat: { scheduler: 'django' } } },
+      says: 'beat.scheduler needs app',
+    },
     { why: 'no image', spec: { ...celery, image: undefined }, says: 'runtime: Celery needs image' },
     {
       why: 'a Celery app with the TypeScript runtime',

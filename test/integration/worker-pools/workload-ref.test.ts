@@ -47,6 +47,11 @@ const worker = { name: 'main', image: 'shop:1', command: ['celery', '-A', 'shop'
 const release = (name: string, container: object) =>
   patch(`${deployments}/${name}`, { spec: { template: { spec: { containers: [{ ...worker, ...container }] } } } });
 
+const restricted = {
+  securityContext: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
+  containers: [{ ...worker, securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: ['ALL'] } } }],
+};
+
 async function createDeployment(name: string, pod: object = {}): Promise<void> {
   const labels = { 'app.kubernetes.io/name': name, team: 'shop' };
   const template = { metadata: { labels }, spec: { containers: [worker], ...pod } };
@@ -119,6 +124,19 @@ test("a new pod template in the Deployment that a pool's `workloadRef` names is 
   await release('app', {});
   await expect.poll(imageOf('app-pool')).toBe('shop:1');
   await expect.poll(hash).toBe(first);
+});
+
+test("the beat of a Deployment's own command is on standby until that has no pods, and no Service selects its pod", async () => {
+  await createDeployment('clock');
+  await patch(`${deployments}/clock`, { spec: { replicas: 1, template: { spec: restricted } } });
+  await expect.poll(() => read('clock')).toMatchObject({ status: { readyReplicas: 1 } });
+  await createPool('clock', { celery: { beat: {} }, replicas: 0 });
+  expect((await until('clock', 'Standby', 'BeatSending')).message).toContain('of Deployment clock runs the same beat');
+  const template = async () => JSON.stringify((await read('clock-pool-beat')).spec.template);
+  expect(await template()).toMatch(/"app.kubernetes.io\/name":"clock".*ARPEGGIO_BEAT_STANDBY/);
+  expect(await template()).not.toContain('"team"');
+  await patch(`${deployments}/clock`, { spec: { replicas: 0 } });
+  await expect.poll(template, { timeout: 60_000 }).not.toContain('ARPEGGIO_BEAT_STANDBY');
 });
 
 test("a restart of the Deployment in a pool's `workloadRef` restarts workers and beat, and is no release", async () => {

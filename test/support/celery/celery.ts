@@ -191,6 +191,9 @@ export const withDjangoResults: readonly string[] = [
 /** The newest release with the scheduler that reads Django's database. */
 export const withDjangoBeat: readonly string[] = [...releases['5.7.0'], 'django==5.2.20', 'django-celery-beat==2.9.0'];
 
+/** The newest release with RedBeat. Only the full run needs it. */
+export const withRedBeat: readonly string[] = [...releases['5.7.0'], 'celery-redbeat==2.4.2', 'tenacity==9.3.0'];
+
 /** The newest release with OpenTelemetry. */
 export const withOpenTelemetry: readonly string[] = [
   ...releases['5.7.0'],

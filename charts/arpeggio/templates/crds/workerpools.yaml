@@ -192,7 +192,7 @@ spec:
                       maxLength: 255
                       nullable: true
                     beat:
-                      description: 'Runs the app''s celery beat in a separate pod, which has no GPU and keeps running when the pool scales to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the defaults.'
+                      description: 'Runs the app''s celery beat in a separate pod, which has no GPU and keeps running when the pool scales to zero. Each due entry is sent once, even across rollouts and killed pods. Write beat: {} for the defaults. Without app, that pod runs the container''s own command without its worker.'
                       type: object
                       properties:
                         scheduler:
@@ -650,8 +650,8 @@ spec:
                       message: 'resultBackend: Redis contradicts ResultBackend in keep; remove one of them'
                     - rule: has(self.app) || !(has(self.args) || has(self.command) || has(self.maxTasksPerChild) || has(self.maxMemoryPerChild) || self.pool == 'asyncio')
                       message: 'args, command, maxTasksPerChild, maxMemoryPerChild and pool: asyncio need app; without it the container''s own command starts the worker, so give the options there'
-                    - rule: has(self.app) || !has(self.beat)
-                      message: 'beat needs app; to run only the beat, add a second pool with app, beat and replicas: 0'
+                    - rule: has(self.app) || !has(self.beat) || !has(self.beat.scheduler)
+                      message: beat.scheduler needs app; without it the container's own command starts the beat, so give -S there
                   nullable: true
                 workloadRef:
                   description: 'A Deployment from which the pool takes its pod. The pool rolls out whenever that pod template changes, and never writes to the Deployment: keep it at 0 replicas. spec.celery.app replaces its command. Pod fields of the pool win: env, envFrom, volumes, volumeMounts, podLabels, podAnnotations and securityContext are merged with the Deployment''s, and the others replace them. Needs runtime Celery, and the right to update the Deployment.'
@@ -4097,7 +4097,7 @@ spec:
                           maximum: 2147483647
                           format: int64
                         hasBeat:
-                          description: Whether the command has --beat, which a pool ignores.
+                          description: Whether the command also starts a beat, which worker pods do not run.
                           type: boolean
                         release:
                           type: string

@@ -72,7 +72,8 @@ export function beatTroubles(pool: ObservedPool): readonly Trouble[] {
     // The other beat may use another broker.
     return [{ ...troubleOf({ cause: 'SecondBeat', sentence, command }), level: 'Warning' }, ...ofEntries];
   }
-  if (status === undefined || status === 'True' || reason === 'BeatStarting') return ofEntries;
+  if (status === undefined || status === 'True' || ['BeatStarting', 'Standby'].includes(String(reason)))
+    return ofEntries;
   const [verb, doubt] = status === 'False' ? ['is not', {}] : ['may not be', { isUncertain: true } as const];
   const sentence = `${subject} ${verb} sending scheduled tasks: ${message}`;
   const trouble = troubleOf(

@@ -1,9 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { beatEntriesOf, beatStatusOf, beatStatusSchema } from '#core/resources/worker-pool/beat-status.ts';
+import { attachContainer } from '#core/celery/launcher-protocol.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import { workerPoolSpecSchema, type WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { judgeBeatSending, type BeatFacts } from '#operator/conditions/beat-sending.ts';
+import { withAttachedBeat, type Labels } from '#operator/desired/attached-beat.ts';
 import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';
+import { built, commandOf, objectsOf, type Given } from './followed-pod.ts';
 
 function templateOf(spec: object, beat: object = {}) {
   const whole = { queues: ['gpu'], runtime: 'Celery', image: 'shop:1', celery: { app: 'shop', beat }, ...spec };
@@ -42,6 +45,48 @@ describe('the Celery beat pod of a worker pool', () => {
   });
 });
 
+describe("the beat pod of a pool that runs its Deployment's own command", () => {
+  const labels = { name: 'shop', component: 'worker', instance: 'prod' };
+  function attached(given: Given, selectors: readonly Labels[] = []) {
+    const all = { metadata: { labels }, ...given, spec: { celery: { beat: {} } } };
+    const { desired } = built(all, buildBeatDeployment);
+    return withAttachedBeat(desired, objectsOf(all).pool, { selectors, isStandby: false }).spec.template;
+  }
+
+  test('keeps the command and CELERY_WORKER_BEAT, and has no GPU in any container', () => {
+    const resources = { limits: { 'nvidia.com/gpu': 1 } };
+    const env = [{ name: 'CELERY_WORKER_BEAT', value: '1' }];
+    const others = [{ name: 'model', resources }, { name: 'proxy' }];
+    const { spec } = attached({ container: { resources, env }, others });
+    expect(spec?.containers).toMatchObject([
+      { ...commandOf('celery -A shop worker -Q cpu -c 4'), env: expect.arrayContaining(env) as unknown },
+    ]);
+    expect(spec?.initContainers?.map(({ name }) => name)).toEqual(['proxy', attachContainer]);
+    expect(JSON.stringify(spec)).not.toContain('nvidia.com');
+  });
+
+  test.each<[readonly Labels[], readonly string[]]>([
+    [[], []],
+    [[labels], ['component']],
+    [[{ name: 'shop' }, labels], ['name']],
+    [
+      [{ name: 'shop' }, { instance: 'prod' }],
+      ['name', 'instance'],
+    ],
+    [[{ name: 'shop', 'app.kubernetes.io/managed-by': 'arpeggio' }], ['name']],
+    [[{ name: 'shop', 'arpeggio.dev/beat': 'pool' }], []],
+  ])('for Services with the selectors %j, lacks the labels %j', (selectors, lost) => {
+    const kept = Object.keys({ ...attached({}, selectors).metadata?.labels });
+    expect(Object.keys({ ...attached({}).metadata?.labels }).filter((name) => !kept.includes(name))).toEqual(lost);
+  });
+
+  test("prefers the workers' node only if it shares a claim with them", () => {
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+    expect(JSON.stringify(attached({ pod: { volumes } }).spec?.affinity?.podAffinity)).toContain(poolLabel);
+    expect(attached({}).spec?.affinity).toBeUndefined();
+  });
+});
+
 const pod = { name: 'new', isReady: false, isUnscheduled: false, restarts: 0 };
 const unpulled = [{ ...pod, waitingReason: 'ErrImagePull' }];
 const sender = { pod: 'old', pool: 'cpu', trouble: '' };
@@ -54,6 +99,12 @@ test.each<[Partial<BeatFacts>, string, string]>([
   [{ pods: unpulled, reading: { cursors: {} } }, 'False BeatCannotRun', 'cannot be pulled'],
   [{ pods: [{ ...pod, isUnscheduled: true }], reading: { cursors: {} } }, 'False BeatCannotRun', 'cannot be scheduled'],
   [{ reading: { cursors: {}, sender: { ...sender, trouble: 'it waits' } } }, 'False BrokerRefuses', 'it waits'],
+  [{ pods: [pod], reading: { cursors: {} }, followedPod: 'pod a' }, 'False BeatStarting', 'no pod is running'],
+  [
+    { pods: [{ ...pod, isReady: true }], reading: { cursors: {} }, followedPod: 'pod a' },
+    'False Standby',
+    'pod a runs',
+  ],
   [{ pods: [{ ...pod, isReady: true }] }, 'Unknown BeatUnknown', 'is not responding'],
   [sends({ error: 'TypeError' }), 'True Sending', 'but entry nightly could not be sent: TypeError'],
   [sends({ failing: { runs: 2, taskId: 'a', error: 'KeyError' } }), 'True Sending', 'nightly keeps failing: KeyError'],
