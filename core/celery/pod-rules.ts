@@ -21,6 +21,17 @@ export function whyProbeFails(
   return /\.pid\b/.test(line) ? 'the pool writes no pidfile' : undefined;
 }
 
+/** Undefined if a pool runs this preStop hook, which it does after the drain. */
+export function whyPreStopIsLeftOut(
+  { exec }: { readonly exec?: { readonly command?: readonly string[] } },
+  keepsCommand: boolean,
+): string | undefined {
+  const line = exec?.command?.join(' ') ?? '';
+  if (/celery/i.test(line) && /[\s.]control[\s.]/.test(line))
+    return "it calls celery control, which would stop the pool's other pods; the pool lets running tasks finish itself";
+  return keepsCommand ? undefined : 'the container ends with its worker; remove spec.celery.app to keep the hook';
+}
+
 interface Resources<Quantity> {
   readonly requests?: Readonly<Record<string, Quantity>>;
   readonly limits?: Readonly<Record<string, Quantity>>;

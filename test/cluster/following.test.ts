@@ -187,6 +187,68 @@ test('a pool without `celery.app` runs a start script that swallows SIGTERM: its
   await kubectl('delete workerpool/jobs-pool --wait=false');
 });
 
+test.concurrent.for([
+  { name: 'sidecar', database: 8, command: ['celery', '-A', 'shop', 'worker', '-c', '1', '-l', 'INFO'] },
+  { name: 'sh-loop', database: 9, command: ['sh', '-c', 'while :; do celery -A shop worker -c 1 -l INFO; done'] },
+])(
+  "a followed pod with a $name that ignores SIGTERM drains, runs its own preStop hook, and ends within the Deployment's grace period",
+  async ({ name, database, command }, { expect, onTestFinished }) => {
+    const url = urlOf(database);
+    const notes = redis.duplicate({ db: database });
+    onTestFinished(() => notes.disconnect());
+    const kubectl = async (words: string) => (await shell(`kubectl -n ${name} ${words}`)).trim();
+    const apply = (object: object) => kubectlFor(cluster).run(['apply', '-n', name, '-f', '-'], JSON.stringify(object));
+    const common = { image: imageOf(1), env: [{ name: 'SHOP_REDIS', value: url }] };
+    const hook = 'import shop; shop.notes.set("ended before the hook", shop.notes.get("ended") or 0)';
+    const main = {
+      ...common,
+      name: 'main',
+      command,
+      lifecycle: { preStop: { exec: { command: ['python', '-c', hook] } } },
+    };
+    const count =
+      'import shop, signal, time; signal.signal(15, signal.SIG_IGN)\nwhile shop.notes.incr("ticks"): time.sleep(1)';
+    const side = { ...common, name: 'side', command: ['python', '-c', count], securityContext: { runAsUser: 7 } };
+    const labels = { app: 'jobs' };
+    const graceSeconds = 20;
+    const pod = { terminationGracePeriodSeconds: graceSeconds, containers: name === 'sidecar' ? [main, side] : [main] };
+    await shell(`kubectl create namespace ${name}`);
+    await kubectl(
+      `create secret generic arpeggio --type=arpeggio.dev/connection --from-literal=broker=${url} --from-literal=results=${url}`,
+    );
+    const deployment = {
+      replicas: 0,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: pod },
+    };
+    await apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'jobs' }, spec: deployment });
+    const apiVersion = 'arpeggio.dev/v1alpha1';
+    const spec = { queues: ['default'], runtime: 'Celery', workloadRef: { name: 'jobs' }, replicas: 1 };
+    await apply({ apiVersion, kind: 'TaskQueue', metadata: { name: 'default' }, spec: { queueName: 'celery' } });
+    await apply({ apiVersion, kind: 'WorkerPool', metadata: { name: 'jobs-pool' }, spec });
+    await kubectl('wait --for=condition=Ready --timeout=5m workerpool/jobs-pool');
+    const running = await kubectl('get pods -l arpeggio.dev/pool=jobs-pool -o name');
+    await kubectl(`exec ${running} -c main -- python -c 'import shop; shop.hold.delay()'`);
+    await expect.poll(() => notes.llen('held'), slowly).toBe(1);
+
+    await kubectl(`patch workerpool/jobs-pool --type=merge -p '{"spec": {"paused": true}}'`);
+    await expect.poll(() => kubectl(`logs ${running} -c main`), slowly).toContain('Warm shutdown');
+    // The task and the sidecar outlast the Deployment's grace period.
+    if (name === 'sidecar') {
+      const ticks = Number(await notes.get('ticks'));
+      await expect
+        .poll(async () => Number(await notes.get('ticks')), slowly)
+        .toBeGreaterThan(ticks + graceSeconds + 10);
+    } else await kubectl(`exec ${running} -c main -- sleep ${graceSeconds + 10}`);
+    await notes.set('finish', 1);
+    await expect
+      .poll(() => kubectl(`get ${running} --ignore-not-found -o name`), { ...slowly, timeout: 120_000 })
+      .toBe('');
+    expect([await notes.llen('held'), await notes.get('ended before the hook')]).toEqual([1, '1']);
+    expect(await kubectl('get events --field-selector reason=FailedPreStopHook -o name')).toBe('');
+  },
+);
+
 test('`helm upgrade --rollback-on-failure` rolls back a pool whose image does not exist', async () => {
   const chart = join(folder, 'pool-chart');
   mkdirSync(join(chart, 'templates'), { recursive: true });

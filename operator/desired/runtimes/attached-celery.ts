@@ -45,13 +45,14 @@ IFS= read -r text <${terminationLog}; [ "$text" = ' ' ]`;
 /**
  * A shell may swallow SIGTERM, and a supervisor may kill the worker soon after it. So this stops the worker itself, and
  * waits for it. The line break keeps a worker from starting later. Unlike a volume, that file is new in each container.
+ * `workload/stop-hooks.ts` appends what follows the drain, so the script exits if the worker may still run.
  */
-const stopWorker = `echo >>${terminationLog}
+const stopWorker = `echo $$ >${attachFolder}/hook; echo >>${terminationLog}
 runs() {
   read -r pid since <${attachFolder}/worker && read -r stat <"/proc/$pid/stat" || return
   case $stat in *') '[!Z]*" $since "*) ;; *) return 1 ;; esac
 } 2>/dev/null
-runs && kill "$pid" || exit 0
+runs && ! kill "$pid" && runs && exit 0
 while runs; do sleep 0.2 || sleep 1; done`;
 
 /**

@@ -4,13 +4,14 @@ import { posix } from 'node:path';
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
-import { forbiddenKindOf, splitDevices, whyProbeFails } from '#core/celery/pod-rules.ts';
+import { forbiddenKindOf, splitDevices, whyPreStopIsLeftOut, whyProbeFails } from '#core/celery/pod-rules.ts';
 import { celeryVariables, isAttached } from '#core/resources/worker-pool/celery-worker.ts';
 import { owningLabels } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { workloadKindOf } from '#core/resources/worker-pool/workload-ref.ts';
 import type { Config } from '../../config.ts';
 import { findForbiddenAnnotation, isAllowed } from '../pod-annotations.ts';
+import { needsSharedProcesses } from './stop-hooks.ts';
 import {
   findRefusal,
   findOwnCode,
@@ -133,17 +134,6 @@ function asSidecar({ startupProbe, livenessProbe, ...container }: Container): Co
   return { ...container, ...defined({ livenessProbe: probe }), restartPolicy: 'Always' };
 }
 
-/**
- * As process 1, these programs ignore SIGTERM (pid_namespaces(7)). Such a sidecar would keep its pod and the pod's GPU
- * for the whole `drainTimeout`. Other pods do not share their processes, because some images must be process 1.
- */
-function findUnstoppable({ initContainers = [] }: Pick<PodSpec, 'initContainers'>): Container | undefined {
-  return initContainers.find(
-    ({ restartPolicy, command = [], args = [] }) =>
-      restartPolicy === 'Always' && /(^|\/)((ba|da|a)?sh|sleep|tail)$/.test([...command, ...args][0] ?? ''),
-  );
-}
-
 function withOwnSecurity(pod: PodSpec, { runAsUser, supplementalGroups, securityContext }: WorkerPoolSpec): PodSpec {
   const { fsGroup, readOnlyRootFilesystem, ...others } = { ...securityContext };
   const shared = { ...others, ...defined({ runAsUser }) };
@@ -239,7 +229,7 @@ function specOf(own: WorkerPoolSpec, pod: PodSpec, worker: Container): WorkerPoo
     // The init container of an attached pod needs it too.
     ...defined({ imagePullPolicy: worker.imagePullPolicy }),
     enableServiceLinks: pod.enableServiceLinks !== false,
-    shareProcessNamespace: pod.shareProcessNamespace ?? findUnstoppable(pod) !== undefined,
+    shareProcessNamespace: pod.shareProcessNamespace ?? needsSharedProcesses(pod),
     // The container runtime's own /dev/shm has served this pod so far.
     ...(isAttached(own) && own.sharedMemory === undefined && { mountSharedMemory: false }),
     ...own,
@@ -257,8 +247,8 @@ function podChangesOf(own: WorkerPoolSpec, pod: FollowedPod['pod'], worker: Cont
     isCutShort && `running tasks get spec.drainTimeout (${own.drainTimeout}) to finish, instead of ${graceSeconds}s`,
     deviceChangeOf(own, worker),
     (own.shareProcessNamespace ?? pod.shareProcessNamespace) === undefined &&
-      findUnstoppable(pod) !== undefined &&
-      'the containers share their processes, so that SIGTERM stops a sidecar that is a shell, sleep or tail; set ' +
+      needsSharedProcesses(pod) &&
+      'the containers share their processes, so that a sidecar that ignores SIGTERM can be stopped; set ' +
         'spec.shareProcessNamespace: false if a container must be process 1',
     hidesSharedMemory(own, worker) &&
       "a volume at /dev/shm hides that of NVIDIA's MPS; with MPS, set spec.mountSharedMemory: false",
@@ -297,6 +287,8 @@ export function lacksToken(own: WorkerPoolSpec, pod: FollowedPod['pod']): boolea
 function adaptWorker(container: Container, own: WorkerPoolSpec): Changed<Container> {
   const { command, args, startupProbe, livenessProbe, readinessProbe, lifecycle, ...others } = container;
   const { preStop, postStart } = { ...lifecycle };
+  const whyNoPreStop = preStop && whyPreStopIsLeftOut(preStop, isAttached(own));
+  const hooks = defined({ postStart, preStop: whyNoPreStop === undefined ? preStop : undefined });
   const whyLeftOut = (words: readonly string[] = []): string | undefined =>
     whyProbeFails(words.join(' ').slice(0, maxParsedLength), commandsOf(container), isAttached(own));
   const probes = Object.entries(defined({ livenessProbe, readinessProbe }))
@@ -308,7 +300,7 @@ function adaptWorker(container: Container, own: WorkerPoolSpec): Changed<Contain
       ...others,
       ...(isAttached(own) && defined({ command, args })),
       ...Object.fromEntries(probes.flatMap(({ field, probe, why }) => (why === undefined ? [[field, probe]] : []))),
-      ...(postStart && { lifecycle: { postStart } }),
+      ...(Object.keys(hooks).length > 0 && { lifecycle: hooks }),
       // The pool's pod gets the result backend under another name (`runtimes/celery.ts`).
       env: variables.flatMap(({ variable, why }) =>
         why === undefined || variable.name === 'CELERY_RESULT_BACKEND' ? [variable] : [],
@@ -318,7 +310,7 @@ function adaptWorker(container: Container, own: WorkerPoolSpec): Changed<Contain
       commandChangeOf(container, own),
       ...probes.map(({ field, why }) => why && `the ${field} is left out, because ${why}`),
       startupProbe && "the startupProbe is replaced by the pool's, which waits until the worker is online",
-      preStop && 'the preStop hook is left out, because the pool lets running tasks finish itself',
+      whyNoPreStop && `the preStop hook is left out, because ${whyNoPreStop}`,
       ...variables.map(({ variable, why }) => why && `the variable ${variable.name} ${why}`),
     ].filter((change) => change !== undefined),
   };

@@ -9,6 +9,7 @@ import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { workloadKindOf } from '#core/resources/worker-pool/workload-ref.ts';
 import type { DeploymentInputs, DesiredDeployment } from '../deployment.ts';
 import { lacksToken, type FollowedPod } from './follow-workload.ts';
+import { withStopHooks } from './stop-hooks.ts';
 import { findOwnCode, unchangedPodAnnotation } from './workload-security.ts';
 import { templateHashAnnotation, workloadAnnotation, type Container, type PodSpec } from './workload-template.ts';
 
@@ -37,7 +38,7 @@ export function buildWithWorkload(
       ...spec,
       template: {
         metadata: { labels: podLabelsOf(followed, built?.labels), annotations },
-        spec: mergePod(spec.template.spec as PodSpec, followed, inputs),
+        spec: withStopHooks(mergePod(spec.template.spec as PodSpec, followed, inputs), followed),
       },
     },
   };

@@ -23,8 +23,6 @@ ONE_WORKER = (
     'the container starts more than one Celery worker, and a pod of a pool has one: give each worker a pool with '
     'spec.celery.app'
 )
-# Long enough for the preStop hook to read the record again.
-PRE_STOP_SECONDS = 0.3
 
 
 class Container:
@@ -75,10 +73,17 @@ class Container:
         return pid if recorded == _identity_of(pid) else 0
 
     def _release(self) -> None:
-        """Lets the preStop hook return. If the container ended first, the kubelet would report the hook as failed."""
-        if self._worker() == os.getpid() and is_stopping():
-            self._record.write_text('')
-            time.sleep(PRE_STOP_SECONDS)
+        """Waits for the preStop hook, which now runs the container's own. The container may end with this process."""
+        if self._worker() != os.getpid() or not is_stopping():
+            return
+        # The container's own hook may stop the worker, and wait for its end.
+        signals: list[int] = []
+        signal.signal(signal.SIGTERM, lambda number, _: signals.append(number))
+        self._record.write_text('')
+        with contextlib.suppress(OSError, ValueError):
+            hook = int(self._record.with_name('hook').read_text())
+            while not signals and _identity_of(hook):
+                time.sleep(0.05)
 
 
 def _identity_of(pid: int) -> str:

@@ -15,7 +15,7 @@ from types import ModuleType
 from typing import Any, Callable, NoReturn
 
 from ..pod import Pod
-from ..pod_status import log
+from ..pod_status import is_stopping, log
 from ..replacing import wrapping
 from ..shared_with_operator import GKE_DRIVER_FOLDER, NOT_ATTACHED_TEXT
 from ..startup.image_check import require_celery_release
@@ -65,8 +65,12 @@ class _Hooks:
             'celery.bin.worker': lambda module: _wrap(module, partial(self._refuse, NO_DETACH), 'detach'),
             'celery.beat': lambda module: _wrap(module.Service, self._start_beat, 'start'),
             'celery.bin.purge': lambda module: _wrap(module.purge, self._skip_purge, 'callback'),
-            'celery.app.control': lambda module: _wrap(module.Control, self._skip_purge, 'purge', 'discard_all'),
+            'celery.app.control': self._patch_control,
         }
+
+    def _patch_control(self, module: Any) -> None:
+        _wrap(module.Control, self._skip_purge, 'purge', 'discard_all')
+        _wrap(module.Control, self._skip_stop, 'broadcast')
 
     def _remember_app(self, find_app: Callable[..., Any], app: str, *args: Any, **kwargs: Any) -> Any:
         self._app_name = app
@@ -101,6 +105,13 @@ class _Hooks:
             return purge(*args, **kwargs)
         log("the command's purge is skipped, because every new pod of the pool would delete the waiting tasks")
         return 0
+
+    def _skip_stop(self, broadcast: Callable[..., Any], control: Any, command: str, *args: Any, **kwargs: Any) -> Any:
+        """The operator leaves out a preStop hook that calls `celery control`, but cannot see into its script."""
+        if self._container.is_claimed or command not in ('shutdown', 'cancel_consumer') or not is_stopping():
+            return broadcast(control, command, *args, **kwargs)
+        log(f"celery control {command} is skipped in a stopping pod, because it would stop the pool's other pods")
+        return []
 
 
 def _wrap(owner: object, wrapper: Callable[..., Any], *names: str) -> None:

@@ -141,6 +141,14 @@ test.each<Partial<LaunchOptions>>([
   },
 );
 
+test.each(inFullRun('shutdown', 'cancel_consumer celery'))(
+  'a script in a stopping pod does not send `celery control %s` to the other pods',
+  async (command) => {
+    const pod = await startPod(`echo >>"$ARPEGGIO_TERMINATION_LOG"; ${celery} control ${command}`, []);
+    await poll(() => pod.output()).toContain('is skipped in a stopping pod');
+  },
+);
+
 test('the watchdog kills an attached worker whose main process is frozen', async () => {
   const pod = await startPod(`exec ${worker}`, [], { pool: 'solo', settings: { hangingSeconds: 3 } });
   expect(await pod.probe()).toBe(true);

@@ -168,6 +168,8 @@ describe('the containers of a followed pod', () => {
   test.each<[string, object, boolean]>([
     ['sleep infinity', {}, true],
     ['/bin/bash -c loop', {}, true],
+    ['python3.15 export.py', {}, true],
+    ['/sync.sh', {}, true],
     ['sleep infinity', { shareProcessNamespace: false }, false],
     ['/cloud-sql-proxy', {}, false],
   ])(
