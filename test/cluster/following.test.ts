@@ -231,7 +231,7 @@ test.concurrent.for([
     await kubectl(`exec ${running} -c main -- python -c 'import shop; shop.hold.delay()'`);
     await expect.poll(() => notes.llen('held'), slowly).toBe(1);
 
-    await kubectl(`patch workerpool/jobs-pool --type=merge -p '{"spec": {"paused": true}}'`);
+    await kubectl(`delete ${running} --wait=false`);
     await expect.poll(() => kubectl(`logs ${running} -c main`), slowly).toContain('Warm shutdown');
     // The task and the sidecar outlast the Deployment's grace period.
     if (name === 'sidecar') {
