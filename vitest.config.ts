@@ -46,7 +46,7 @@ const withPrograms = {
   execArgv: ['--no-memory-reducer'],
 };
 
-/** The suites of `--rest` have micromamba, so their result need not depend on the machine's Python. */
+/** The suites with servers have micromamba, so their result need not depend on the machine's Python. */
 const pinnedPython = { ARPEGGIO_TEST_PYTHON: process.env['ARPEGGIO_TEST_PYTHON'] ?? BASELINE_PYTHON };
 
 export default defineConfig({
@@ -58,9 +58,10 @@ export default defineConfig({
       suite('unit', inOneProcess),
       suite('golden', inOneProcess),
       suite('scenarios', inOneProcess),
-      suite('simulation', { ...inOneProcess, testTimeout: 300_000 }),
       suite('conformance', inOneProcess),
       suite('end-to-end', withPrograms),
+      suite('cli', inOneProcess),
+      suite('simulation', { ...inOneProcess, testTimeout: 300_000 }),
       suite('servers', { env: pinnedPython }),
       suite('gpu', withPrograms),
       suite('integration', { ...withPrograms, ...slowPolling, env: { ...withPrograms.env, ...pinnedPython } }),

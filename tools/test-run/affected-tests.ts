@@ -57,14 +57,31 @@ export function affectedTestsFinder(
   };
 }
 
+/**
+ * The tests that name a file, or else those with the fewest files between them and it. Naming a folder above it does
+ * not count, because the tests of packaging name every folder.
+ */
+export function nearestTestsOf(path: string, tests: readonly TestFile[], sources: Sources): TestFile[] {
+  const dependentsOf = dependentsByPath(sources, () => []);
+  const seen = new Set([path]);
+  for (let users = new Set([path]); users.size > 0;) {
+    const next = new Set(users.values().flatMap((used) => dependentsOf.get(used) ?? [])).difference(seen);
+    const nearest = tests.filter((test) => next.has(test.path));
+    if (nearest.length > 0) return nearest;
+    for (const user of next) seen.add(user);
+    users = next;
+  }
+  return [];
+}
+
 function isOfUnitTests(path: string): boolean {
   return /^(?:test\/unit|tools\/test-run|\.ci)\//.test(path);
 }
 
 /** For each file, the source files that name it or a folder above it. */
-function dependentsByPath(sources: Sources): ReadonlyMap<string, readonly string[]> {
+function dependentsByPath(sources: Sources, foldersOf = foldersAbove): ReadonlyMap<string, readonly string[]> {
   const below = Map.groupBy(
-    sources.paths.flatMap((path) => [path, ...foldersAbove(path)].map((named) => ({ named, path }))),
+    sources.paths.flatMap((path) => [path, ...foldersOf(path)].map((named) => ({ named, path }))),
     ({ named }) => named,
   );
   const uses = sources.paths

@@ -20,23 +20,21 @@ export type Lane = readonly Batch[];
 export type Stage = readonly Lane[];
 
 /**
- * The first stage finds most bugs, and has the machine to itself so that it finds them quickly. In the second, the
- * CPU-bound suites use the time in which the cluster suite waits. In the third, files wait for servers or clocks, so
- * more of them run at once than there are cores. But each file's idle servers and operator use a tenth of a core, so
- * any more than fill the cores only add work. Running among all their processes, the simulation would need 50% more CPU
- * time.
+ * The first two stages find most bugs, and are CPU-bound. In the third, the suite `servers` uses the time in which the
+ * cluster suite waits. In the last, files wait for servers or clocks, so more of them run at once than there are cores.
+ * But each file's idle servers and operator use a tenth of a core, so any more than fill the cores only add work.
+ * Running among all their processes, the simulation would need 50% more CPU time.
  */
 const STAGES: readonly Stage[] = [
   [[{ suites: ['static'], fileConcurrency: 1 }], [{ suites: ['unit'], fileConcurrency: 2 }]],
   [
     [
-      { suites: ['golden', 'scenarios', 'conformance', 'end-to-end'], fileConcurrency: 3 },
+      { suites: ['golden', 'scenarios', 'conformance', 'end-to-end', 'cli'], fileConcurrency: 3 },
       // Its files use the same two threads, which are fast only once V8 has compiled the engine in them.
       { suites: ['simulation'], fileConcurrency: 1 },
-      { suites: ['servers'], fileConcurrency: 3 },
     ],
-    [{ suites: ['cluster'], fileConcurrency: 1, timerSlackMs: 2 }],
   ],
+  [[{ suites: ['servers'], fileConcurrency: 3 }], [{ suites: ['cluster'], fileConcurrency: 1, timerSlackMs: 2 }]],
   [[{ suites: ['gpu', 'integration'], fileConcurrency: 4, timerSlackMs: 2 }]],
 ];
 

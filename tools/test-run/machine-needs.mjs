@@ -1,6 +1,6 @@
 // What each suite needs of a machine. Plain JavaScript, because it runs before `npm ci`.
 import { readFileSync } from 'node:fs';
-import { OTHER_SUITES } from './request.mjs';
+import { SERVER_SUITES } from './request.mjs';
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
@@ -10,7 +10,7 @@ const PYTHON = '3.11';
 /** Free space for the first run, which builds Kubernetes and installs every server, and for a later one. */
 const GIGABYTES = { first: 10, later: 4 };
 
-const withServers = OTHER_SUITES;
+const withServers = SERVER_SUITES;
 const withRedis = ['conformance', 'end-to-end', ...withServers];
 const withPython = ['static', 'unit', 'golden', 'conformance', 'end-to-end', ...withServers];
 

@@ -3,6 +3,7 @@ export type SuiteName =
   | 'unit'
   | 'golden'
   | 'scenarios'
+  | 'cli'
   | 'simulation'
   | 'conformance'
   | 'end-to-end'
@@ -12,6 +13,7 @@ export type SuiteName =
   | 'cluster';
 
 export const QUICK_SUITES: readonly SuiteName[];
+export const SERVER_SUITES: readonly SuiteName[];
 export const OTHER_SUITES: readonly SuiteName[];
 export const SUITES: readonly SuiteName[];
 export const USAGE: string;
@@ -28,6 +30,8 @@ export interface Request {
   readonly isFull: boolean;
   /** How many rounds to run under CPU load. */
   readonly repeat: number | undefined;
+  /** `index` counts from 1. */
+  readonly shard: { readonly index: number; readonly count: number } | undefined;
   readonly list: boolean;
   readonly keepTimes: boolean;
   readonly help: boolean;

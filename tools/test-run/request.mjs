@@ -1,12 +1,14 @@
 // Reads the words after `npm test --`. Plain JavaScript, because it runs before `npm ci`.
 
 /** They need Node, Python and `redis-server`, and no root. */
-export const QUICK_SUITES = ['static', 'unit', 'golden', 'scenarios', 'simulation', 'conformance', 'end-to-end'];
+export const QUICK_SUITES = ['static', 'unit', 'golden', 'scenarios', 'conformance', 'end-to-end'];
 /** They need Kubernetes, which Go builds, and the servers of conda-forge. */
-export const OTHER_SUITES = ['servers', 'gpu', 'integration', 'cluster'];
+export const SERVER_SUITES = ['servers', 'gpu', 'integration', 'cluster'];
+/** `cli` and `simulation` need no server, but would take `npm test` beyond five minutes. */
+export const OTHER_SUITES = ['cli', 'simulation', ...SERVER_SUITES];
 export const SUITES = [...QUICK_SUITES, ...OTHER_SUITES];
 
-export const USAGE = `usage: npm test -- [WHICH SUITES] [WHICH FILES] [--full] [--repeat=N] [--list] [--keep-times]
+export const USAGE = `usage: npm test -- [WHICH SUITES] [WHICH FILES] [--full] [--shard=I/N] [--repeat=N] [--list] [--keep-times]
 
 Which suites:
   --quick          ${QUICK_SUITES.join(', ')}; the default
@@ -15,11 +17,12 @@ Which suites:
   NAME …           these suites
 
 Which files, by default of all suites:
-  PATH …           these files, such as test/unit/vocabulary.test.ts
+  PATH …           these test files, or the nearest tests of these source files
   --changed[=REF]  those that the changes since REF can reach; default: since this branch left main
   --failed         those that were red when they last ran in this clone; implies --full
 
   --full           include what only the full run has (tools/test-run/full-run-only.ts)
+  --shard=I/N      divide all files into N shards of equal time, and run only shard I
   --repeat=N       find races: run the files N times under CPU load, and stop after a round that fails
   --list           print the files, and run nothing
   --keep-times     write how long the files took to tools/test-run/usual-times.json`;
@@ -32,12 +35,18 @@ const groups = new Map([
 ]);
 const switches = /^(--changed(=.+)?|--failed|--full|--repeat=[1-9]\d*|--list|--keep-times|--help|-h)$/;
 
+function shardOf(word) {
+  const [index, count] = /^--shard=([1-9]\d*)\/(\d+)$/.exec(word)?.slice(1).map(Number) ?? [];
+  return index <= count ? { index, count } : undefined;
+}
+
 export function requestOf(words) {
   const has = (...names) => names.some((name) => words.includes(name));
   const valueOf = (name) => words.find((word) => word.startsWith(`${name}=`))?.slice(name.length + 1);
   const [since, repeat] = [valueOf('--changed'), valueOf('--repeat')];
   const changed = has('--changed') || since !== undefined ? { since } : undefined;
-  const paths = words.filter((word) => word.endsWith('.test.ts'));
+  const shardWord = words.find((word) => shardOf(word) !== undefined);
+  const paths = words.filter((word) => /^[^-].*\.[a-z]+$/.test(word));
   const selectsFiles = changed !== undefined || has('--failed') || paths.length > 0;
   const named = words.flatMap((word) => groups.get(word) ?? []);
   const usual = selectsFiles ? SUITES : QUICK_SUITES;
@@ -49,9 +58,10 @@ export function requestOf(words) {
     selectsFiles,
     isFull: has('--all', '--full', '--failed'),
     repeat: repeat === undefined ? undefined : Number(repeat),
+    shard: shardOf(shardWord ?? ''),
     list: has('--list'),
     keepTimes: has('--keep-times'),
     help: has('--help', '-h'),
-    unknown: words.filter((word) => !groups.has(word) && !switches.test(word) && !paths.includes(word)),
+    unknown: words.filter((word) => !groups.has(word) && !switches.test(word) && ![...paths, shardWord].includes(word)),
   };
 }

@@ -1,12 +1,14 @@
 // Decides which suites and test files `npm test` runs, from the requested suites and paths and the options
-// `--changed`, `--failed` and `--full`.
+// `--changed`, `--failed`, `--full` and `--shard`.
 import { relative, resolve } from 'node:path';
 import { ROOT } from '../../scripts/command.ts';
 import { changesIn } from './changes.ts';
+import { readTypicalSeconds } from './file-times.ts';
 import { FULL_RUN_FILES } from './full-run-only.ts';
 import { readLastRuns } from './last-runs.ts';
-import { affectedTestsFinder } from './affected-tests.ts';
+import { affectedTestsFinder, nearestTestsOf } from './affected-tests.ts';
 import { SUITES, type Request, type SuiteName } from './request.mjs';
+import { shardsOf } from './shards.ts';
 import { testFilesOf, type TestFile } from './test-files.ts';
 
 export interface Selection {
@@ -20,24 +22,44 @@ export interface Selection {
 type Filter = { readonly hasStatic: boolean; readonly files: readonly TestFile[]; readonly reason?: string };
 
 /** Paths, `--changed` and `--failed` each select from all files, and the selection is their union. */
-export function select({ suites, paths, changed, failed, selectsFiles, isFull }: Request): Selection {
+export function select({ suites, paths, changed, failed, selectsFiles, isFull, shard }: Request): Selection {
   const all = testFilesOf(SUITES).filter(({ path }) => isFull || selectsFiles || !(path in FULL_RUN_FILES));
+  // All suites are divided, so that `--quick` and `--rest` together run the same shard as `--all`.
+  const inShard = new Set(
+    shard === undefined ? all : shardsOf(all, shard.count, readTypicalSeconds())[shard.index - 1]?.files,
+  );
   const filters = [
     ...paths.map((path) => pathFilter(relative(ROOT, resolve(ROOT, path)), all)),
     ...(changed === undefined ? [] : [changedFilter(changed.since, all)]),
     ...(failed ? [failedFilter(all)] : []),
   ];
   const isIn = (has: (filter: Filter) => boolean): boolean => filters.length === 0 || filters.some(has);
-  const files = all.filter((file) => suites.includes(file.suite) && isIn((filter) => filter.files.includes(file)));
+  const files = all.filter(
+    (file) => suites.includes(file.suite) && inShard.has(file) && isIn((filter) => filter.files.includes(file)),
+  );
   const hasWork = (name: SuiteName): boolean =>
-    name === 'static' ? isIn(({ hasStatic }) => hasStatic) : files.some(({ suite }) => suite === name);
+    name === 'static'
+      ? (shard?.index ?? 1) === 1 && isIn(({ hasStatic }) => hasStatic)
+      : files.some(({ suite }) => suite === name);
   return { suites: suites.filter(hasWork), files, reasons: filters.flatMap(({ reason }) => reason ?? []) };
 }
 
 function pathFilter(path: string, all: readonly TestFile[]): Filter {
   const files = all.filter((file) => file.path === path);
-  if (files.length === 0) throw new Error(`${path} is not a test file; 'npm test -- --all --list' prints their paths`);
-  return { hasStatic: false, files };
+  if (files.length > 0) return { hasStatic: false, files };
+  const { sources } = changesIn(ROOT, 'HEAD');
+  if (!sources.paths.includes(path))
+    throw new Error(`${path} is not a file of this repository; 'npm test -- --all --list' prints the test files`);
+  const tests = nearestTestsOf(path, all, sources);
+  // The unit tests of Python are one of the static checks.
+  const hasStatic = path.startsWith('python/');
+  if (tests.length === 0 && !hasStatic)
+    throw new Error(`no test uses ${path}; 'npm test -- --changed' runs what a change can reach`);
+  return {
+    hasStatic,
+    files: tests,
+    reason: `${tests.length} test files are nearest to ${path}; --changed also runs the others that it can reach`,
+  };
 }
 
 function changedFilter(base: string | undefined, all: readonly TestFile[]): Filter {

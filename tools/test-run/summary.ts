@@ -1,6 +1,6 @@
 // Formats the summary that `npm test` prints: the result of each batch of suites, and which suites did not run.
 import { durationText } from '../../scripts/command.ts';
-import { OTHER_SUITES, QUICK_SUITES, SUITES, type SuiteName } from './request.mjs';
+import { OTHER_SUITES, QUICK_SUITES, SERVER_SUITES, SUITES, type SuiteName } from './request.mjs';
 import type { BatchResult } from './run-batch.ts';
 
 /**
@@ -25,7 +25,7 @@ export function formatOmittedSuites(suites: readonly SuiteName[]): string[] {
   const omitted = SUITES.filter((name) => !suites.includes(name));
   if (omitted.length === 0) return [];
   const args = omitted.join(' ').replace(QUICK_SUITES.join(' '), '--quick').replace(OTHER_SUITES.join(' '), '--rest');
-  const needs = omitted.some((name) => OTHER_SUITES.includes(name)) ? ' (with Go, micromamba and root)' : '';
+  const needs = omitted.some((name) => SERVER_SUITES.includes(name)) ? ' (with Go, micromamba and root)' : '';
   return [
     `left out: ${omitted.join(', ')}. 'npm test -- ${args}' runs them${needs}, and 'npm test -- --all' everything`,
   ];

@@ -8,6 +8,8 @@ export type TestFile = { readonly path: string; readonly suite: SuiteName };
 
 /** The glob patterns of a suite's files. */
 export function patternsOf(suite: SuiteName): string[] {
+  if (suite === 'cli') return ['test/scenarios/cli/*.test.ts'];
+  if (suite === 'scenarios') return ['test/scenarios/*.test.ts'];
   const extra = suite === 'unit' ? ['test/architecture.test.ts', 'examples/*/*.test.ts'] : [];
   return [`test/${suite}/**/*.test.ts`, ...extra];
 }

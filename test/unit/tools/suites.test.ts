@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { load } from 'js-yaml';
+import { describe, expect, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
 import { readTypicalSeconds } from '../../../tools/test-run/file-times.ts';
 import { FULL_RUN_FILES, FULL_RUN_PARTS } from '../../../tools/test-run/full-run-only.ts';
@@ -9,6 +10,8 @@ import { stagesOf } from '../../../tools/test-run/lanes.ts';
 import { beginProvisions } from '../../../tools/test-run/provisions.ts';
 import { OTHER_SUITES, QUICK_SUITES, requestOf, SUITES, type SuiteName } from '../../../tools/test-run/request.mjs';
 import { select } from '../../../tools/test-run/selection.ts';
+import { shardsOf } from '../../../tools/test-run/shards.ts';
+import { testFilesOf } from '../../../tools/test-run/test-files.ts';
 import { formatOmittedSuites } from '../../../tools/test-run/summary.ts';
 import configuration from '../../../vitest.config.ts';
 
@@ -52,7 +55,37 @@ test('the list of test files that have extra cases for `--full` is complete', ()
 test('`npm test -- PATH` selects that file, even if it normally runs only with `--full`, and rejects a wrong path', () => {
   const [path = ''] = Object.keys(FULL_RUN_FILES);
   expect(selected(`./${path}`)).toEqual([path]);
-  expect(() => selected('missing.test.ts')).toThrow('missing.test.ts is not a test file');
+  expect(() => selected('missing.test.ts')).toThrow('missing.test.ts is not a file of this repository');
+});
+
+test('`npm test -- SOURCE_FILE` selects the tests that import the file, or else the nearest ones', () => {
+  const direct = selected('core/pools/scaling/decide-pool-size.ts');
+  expect(direct).toContain('test/unit/scaling/pool-size.test.ts');
+  expect(direct.filter((path) => !read(path).includes('/decide-pool-size.ts'))).toEqual([]);
+  expect(selected('tools/test-run/named-paths.ts')).toContain('test/unit/tools/changed-and-failed.test.ts');
+  expect(select(requestOf(['python/arpeggio_launcher/step_ids.py'])).suites).toContain('static');
+});
+
+describe('the shards of the full run on GitHub', () => {
+  const { jobs } = load(read('.github/workflows/ci.yml')) as {
+    jobs: { full: { strategy: { matrix: { shard: number[] } } } };
+  };
+  const { shard: numbers } = jobs.full.strategy.matrix;
+
+  test('together run each test file and the static checks once', () => {
+    const parts = numbers.flatMap((number) =>
+      wordsOfCi.map((words) => select(requestOf([...words, '--full', `--shard=${number}/${numbers.length}`]))),
+    );
+    expect(parts.flatMap(({ files }) => files.map(({ path }) => path)).toSorted()).toEqual(everyTestFile);
+    expect(parts.filter(({ suites }) => suites.includes('static'))).toHaveLength(1);
+    // `.ci/run` fails if one of its two commands runs no test.
+    expect(parts.filter(({ files }) => files.length === 0)).toEqual([]);
+  });
+
+  test('differ by less than a minute in their usual time', () => {
+    const times = shardsOf(testFilesOf(SUITES), numbers.length, readTypicalSeconds()).map(({ seconds }) => seconds);
+    expect(Math.max(...times) - Math.min(...times)).toBeLessThan(60);
+  });
 });
 
 test.each([
@@ -90,13 +123,13 @@ test.each<[words: string, suites: readonly string[]]>([
 });
 
 test('`npm test` rejects an unknown argument instead of ignoring it', () => {
-  const words = ['--al', 'units', '--changed=', '--repeat=0', 'constructor'];
+  const words = ['--al', 'units', '--changed=', '--repeat=0', '--shard=3/2', '--shard=0/2', 'constructor'];
   expect(requestOf(['unit', ...words]).unknown).toEqual(words);
 });
 
 test('`npm test` says which suites it left out, and how to run them', () => {
   expect(formatOmittedSuites(QUICK_SUITES).join()).toContain(
-    "left out: servers, gpu, integration, cluster. 'npm test -- --rest'",
+    "left out: cli, simulation, servers, gpu, integration, cluster. 'npm test -- --rest'",
   );
   expect(formatOmittedSuites(SUITES.slice(2)).join()).toContain("'npm test -- static unit' runs them, and");
   expect(formatOmittedSuites(SUITES)).toEqual([]);
