@@ -13,7 +13,7 @@ export function formatCommandError(error: unknown): string | undefined {
 
 function formatKubeError(error: KubeError): string {
   if (error.cause instanceof KubeconfigError) return error.cause.message;
-  const detail = error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, '');
+  const { detail } = error;
   switch (error.code) {
     case 'Unauthorized':
       return `the cluster does not accept the credentials of the kubeconfig (${detail}); log in again`;

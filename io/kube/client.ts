@@ -248,9 +248,9 @@ function asKubeError(request: KubeRequest, error: unknown): unknown {
   // When the caller aborted the call, its own reason is passed on unchanged.
   if (error instanceof KubeError || request.signal?.aborted === true) return error;
   if (error instanceof KubeconfigError)
-    return new KubeError('Unreachable', `${describe(request)}: ${error.message}`, { cause: error });
+    return new KubeError('Unreachable', error.message, { call: describe(request), cause: error });
   const code = (error as { code?: unknown } | undefined)?.code;
   const kind = typeof code === 'string' && timeoutCodes.has(code) ? 'TimedOut' : 'Unreachable';
   const reason = errorText(error);
-  return new KubeError(kind, `${describe(request)}: the API server did not respond: ${reason}`, { cause: error });
+  return new KubeError(kind, `the API server did not respond: ${reason}`, { call: describe(request), cause: error });
 }

@@ -22,7 +22,7 @@ export async function createSignal(
     return ok((JSON.parse(reply) as { readonly status: SignalReceipt }).status);
   } catch (error) {
     if (!isKubeError(error) || !refusals.has(error.code)) throw error;
-    const detail = error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, '');
+    const { detail } = error;
     const isUnserved = error.code === 'NotFound' && !detail.startsWith('there is no run');
     return fail(
       isUnserved ? `${detail}; signals need the data API (the chart's dataApi.enabled)` : withNeededRole(detail),

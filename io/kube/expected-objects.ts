@@ -1,5 +1,6 @@
 // Bridges the lag of a watch cache, like the expectations of a Kubernetes controller: remembers objects that the API
 // server has confirmed but that the cache does not have yet.
+import { Listeners } from '#core/base/listeners.ts';
 import { isLaterVersion, keyOf, type KubeObject } from './object.ts';
 import type { ObjectStore } from './object-store.ts';
 
@@ -12,7 +13,7 @@ export class ExpectedObjects<T extends KubeObject> {
   /** The latest resourceVersion that the cache has reached, by namespace. The key undefined means all namespaces. */
   readonly #observedVersions = new Map<string | undefined, string | undefined>();
   readonly #objects = new Set<T>();
-  readonly #listeners = new Set<(deleted: T) => void>();
+  readonly #listeners = new Listeners<[deleted: T]>();
 
   constructor(store: Pick<ObjectStore<T>, 'get'>) {
     this.#store = store;
@@ -36,8 +37,7 @@ export class ExpectedObjects<T extends KubeObject> {
    * function that unsubscribes.
    */
   subscribe(listener: (deleted: T) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   /** Records that the watch or list of one namespace, or of all, has reached this resourceVersion. */
@@ -54,7 +54,7 @@ export class ExpectedObjects<T extends KubeObject> {
   #settle(object: T): void {
     if (!this.hasReached(object.metadata.namespace, object.metadata.resourceVersion)) return;
     this.#objects.delete(object);
-    if (!this.#isStored(object)) for (const listener of this.#listeners) listener(object);
+    if (!this.#isStored(object)) this.#listeners.notify(object);
   }
 
   #isStored(object: T): boolean {

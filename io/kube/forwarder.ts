@@ -48,9 +48,8 @@ export class Forwarder {
       });
     } catch (error) {
       if (signal.aborted) throw error;
-      const where = `${method} ${path.split('?')[0] ?? ''}`;
-      const text = `${where}: the API server did not respond: ${errorText(error)}`;
-      throw new KubeError('Unreachable', text, { cause: error });
+      const call = `${method} ${path.split('?')[0] ?? ''}`;
+      throw new KubeError('Unreachable', `the API server did not respond: ${errorText(error)}`, { call, cause: error });
     }
   }
 

@@ -28,6 +28,8 @@ const retryableCodes: ReadonlySet<KubeErrorCode> = new Set([
 ]);
 
 interface KubeErrorDetails extends ErrorOptions {
+  /** The method and path, with which the message begins. */
+  readonly call?: string;
   /** HTTP status; absent when there was no response. */
   readonly status?: number;
   /** The reason in the API server's response, such as `AlreadyExists`. */
@@ -42,15 +44,22 @@ interface KubeErrorDetails extends ErrorOptions {
 export class KubeError extends Error {
   override readonly name = 'KubeError';
   readonly code: KubeErrorCode;
+  /** The message without the call and the HTTP status. */
+  readonly detail: string;
   readonly status: number | undefined;
   readonly reason: string | undefined;
   readonly retryAfterMs: number | undefined;
   readonly causes: readonly string[];
 
-  constructor(code: KubeErrorCode, message: string, details: KubeErrorDetails = {}) {
-    super(message, details);
+  constructor(code: KubeErrorCode, detail: string, details: KubeErrorDetails = {}) {
+    const { call, status } = details;
+    super(
+      call === undefined ? detail : `${call}: ${status === undefined ? '' : `${status} `}${detail}`.trim(),
+      details,
+    );
     this.code = code;
-    this.status = details.status;
+    this.detail = detail;
+    this.status = status;
     this.reason = details.reason;
     this.retryAfterMs = details.retryAfterMs;
     this.causes = details.causes ?? [];
@@ -89,12 +98,13 @@ const maxRetryAfterSeconds = 60;
 /** Converts a failed response to an error, using the `Status` object in its body if there is one. */
 export function errorOfResponse(call: string, status: number, body: string, retryAfter?: string): KubeError {
   const statusBody: StatusBody = fieldsOf(jsonIn(body));
-  const message = `${call}: ${String(status)} ${statusBody.message ?? body.slice(0, 200)}`.trim();
+  const detail = (statusBody.message ?? body.slice(0, 200)).trimEnd();
   const seconds = statusBody.details?.retryAfterSeconds ?? Number(retryAfter);
   const causes = (statusBody.details?.causes ?? []).flatMap((cause) =>
     cause.reason === undefined ? [] : [cause.reason],
   );
-  return new KubeError(codeOf(status, statusBody), message, {
+  return new KubeError(codeOf(status, statusBody), detail, {
+    call,
     status,
     causes,
     ...(statusBody.reason === undefined ? {} : { reason: statusBody.reason }),

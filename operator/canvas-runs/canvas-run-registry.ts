@@ -1,5 +1,6 @@
 // The operator's entry point to CanvasRuns: runs of sent canvases that are stored in Redis and have no Workflow object.
 // Controllers treat them as Workflows, but read, watch and patch them here instead of through the API server.
+import { Listeners } from '#core/base/listeners.ts';
 import { limits } from '#core/base/limits.ts';
 import { run48Of } from '#core/base/task-id.ts';
 import {
@@ -38,8 +39,8 @@ export class CanvasRunRegistry {
   readonly #byNamespace = new Map<string, readonly ConnectionRuns[]>();
   /** The connection of each live run, by the run's key. */
   readonly #connectionByRun = new Map<string, ConnectionRuns>();
-  readonly #listeners = new Set<(change: Change<StoredCanvasRun>) => void>();
-  readonly #loadListeners = new Set<(ref: ConnectionRef) => void>();
+  readonly #listeners = new Listeners<[change: Change<StoredCanvasRun>]>();
+  readonly #loadListeners = new Listeners<[ref: ConnectionRef]>();
   readonly #stops: readonly (() => void)[];
 
   constructor(options: CanvasRunOptions) {
@@ -153,8 +154,7 @@ export class CanvasRunRegistry {
    * promoted, or was abandoned.
    */
   subscribe(listener: (change: Change<StoredCanvasRun>) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   /** Whether the live runs of a connection are loaded, so that canvases may be accepted. */
@@ -163,8 +163,7 @@ export class CanvasRunRegistry {
   }
 
   onLoaded(listener: (ref: ConnectionRef) => void): () => void {
-    this.#loadListeners.add(listener);
-    return () => this.#loadListeners.delete(listener);
+    return this.#loadListeners.add(listener);
   }
 
   /** Stores the run of a canvas. Rejects when the store fails. */
@@ -292,10 +291,10 @@ export class CanvasRunRegistry {
         onChange: (change) => {
           if (change.object === undefined) this.#connectionByRun.delete(change.key);
           else this.#connectionByRun.set(change.key, connectionRuns);
-          for (const listener of this.#listeners) listener(change);
+          this.#listeners.notify(change);
         },
         onLoaded: () => {
-          for (const listener of this.#loadListeners) listener(ref);
+          this.#loadListeners.notify(ref);
         },
         hasCapacity: (more) =>
           connectionRuns.liveRuns.runs.size + more <= engineLimits.runs ||

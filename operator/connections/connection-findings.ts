@@ -1,5 +1,6 @@
 // An observable map from each connection to the latest finding of a background job, such as unresponsive workers or the
 // memory use of Redis. Jobs write to it, and controllers read it and subscribe to changes.
+import { Listeners } from '#core/base/listeners.ts';
 import type { ConnectionRef } from './connection-state.ts';
 
 /** Accepts a job's finding for a connection. Undefined clears the finding. */
@@ -10,7 +11,7 @@ export interface FindingSink<T> {
 /** The latest finding of one background job for each connection. */
 export class ConnectionFindings<T> implements FindingSink<T> {
   readonly #byNamespace = new Map<string, Map<string, T>>();
-  readonly #listeners = new Set<(ref: ConnectionRef) => void>();
+  readonly #listeners = new Listeners<[ref: ConnectionRef]>();
 
   get({ namespace, name }: ConnectionRef): T | undefined {
     return this.#byNamespace.get(namespace)?.get(name);
@@ -27,12 +28,11 @@ export class ConnectionFindings<T> implements FindingSink<T> {
     else byName.set(ref.name, finding);
     if (byName.size === 0) this.#byNamespace.delete(ref.namespace);
     else this.#byNamespace.set(ref.namespace, byName);
-    for (const listener of this.#listeners) listener(ref);
+    this.#listeners.notify(ref);
   }
 
   /** Calls the listener with each connection whose finding has changed. */
   subscribe(listener: (ref: ConnectionRef) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 }

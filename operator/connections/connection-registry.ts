@@ -1,5 +1,6 @@
 // The operator's pool of connections to brokers and result backends, one for each connection Secret. Controllers and
 // jobs get connections here. Each is opened on first use and closed when it has been idle for a while.
+import { Listeners } from '#core/base/listeners.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { processTimers } from '#io/process-timers.ts';
 import type { Partition } from '../partitions/partition.ts';
@@ -30,7 +31,7 @@ interface Entry {
 export class ConnectionRegistry {
   readonly #options: RegistryOptions;
   readonly #entries = new Map<string, Entry>();
-  readonly #listeners = new Set<(ref: ConnectionRef) => void>();
+  readonly #listeners = new Listeners<[ref: ConnectionRef]>();
   readonly #isNeeded: (ref: ConnectionRef) => boolean;
   readonly #timers: Timers;
   #stopSweeping: () => void = () => undefined;
@@ -69,8 +70,7 @@ export class ConnectionRegistry {
 
   /** Calls `listener` whenever the state of a connection changes. Returns a function that unsubscribes. */
   subscribe(listener: (ref: ConnectionRef) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   /** Closes every connection. */
@@ -84,7 +84,7 @@ export class ConnectionRegistry {
   #open({ namespace, name }: ConnectionRef): Entry {
     const ref = { namespace, name };
     const keeper = new ConnectionSupervisor(ref, this.#options, () => {
-      for (const listener of this.#listeners) listener(ref);
+      this.#listeners.notify(ref);
     });
     const entry = { keeper, requestedAtMs: this.#timers.nowMs() };
     this.#entries.set(connectionKeyOf(ref), entry);

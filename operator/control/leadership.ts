@@ -1,5 +1,6 @@
 // What a leader knows about its own leadership. It is certain for as long as its last renewal of the Lease keeps other
 // candidates out. After that it is cut off: another operator may lead, and only Redis can show that none does.
+import { Listeners } from '#core/base/listeners.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { KubeError } from '#io/kube/kube-error.ts';
 
@@ -32,7 +33,7 @@ export class TimedLeadership implements Leadership {
   readonly stepDown: (reason: Error) => void;
   readonly #timers: Timers;
   readonly #times: LeadershipTimes;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Listeners();
   #certainty = new AbortController();
   #renewedAtMs = -Infinity;
   #confirmedAtMs = -Infinity;
@@ -50,8 +51,7 @@ export class TimedLeadership implements Leadership {
   readonly whileCertain = (): AbortSignal => this.#certainty.signal;
 
   readonly onChange = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   };
 
   readonly confirm = (sinceMs: number): void => {
@@ -66,7 +66,7 @@ export class TimedLeadership implements Leadership {
     this.confirm(sinceMs);
     if (this.#certainty.signal.aborted && this.#certainLeftMs() > 0) this.#certainty = new AbortController();
     this.#checkAfter(this.#certainLeftMs());
-    if (!wasCertain && this.isCertain()) this.#notify();
+    if (!wasCertain && this.isCertain()) this.#listeners.notify();
   }
 
   /** Call it when the Lease is lost or released. */
@@ -95,10 +95,6 @@ export class TimedLeadership implements Leadership {
     this.#checkAfter(leftMs);
     if (this.#certainty.signal.aborted) return;
     this.#certainty.abort(cutOffError());
-    this.#notify();
-  }
-
-  #notify(): void {
-    for (const listener of this.#listeners) listener();
+    this.#listeners.notify();
   }
 }

@@ -1,5 +1,6 @@
 // Feeds task results to the runs of an engine. It subscribes to the result store's notifications, and because those can
 // be lost, it also sweeps every five seconds for what was missed.
+import { Listeners } from '#core/base/listeners.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { decodeResultMeta, isFinalResult } from '#core/celery/results/result-meta.ts';
@@ -38,9 +39,9 @@ export class ResultDispatcher {
   #subscription: ResultSubscription | undefined;
   #stopSweeping: () => void = () => undefined;
   #stopWatching: () => void = () => undefined;
-  readonly #sweepListeners: (() => void)[] = [];
+  readonly #sweepListeners = new Listeners();
   #isSweepScheduled = false;
-  readonly #unknownListeners = new Set<(id: string) => void>();
+  readonly #unknownListeners = new Listeners<[id: string]>();
   #isClosed = false;
 
   constructor(ports: RunPorts, options: ResultDispatcherOptions) {
@@ -79,12 +80,11 @@ export class ResultDispatcher {
 
   /** Calls `listener` after each sweep, about every five seconds. */
   onSwept(listener: () => void): void {
-    this.#sweepListeners.push(listener);
+    this.#sweepListeners.add(listener);
   }
 
   onUnknownRun(listener: (id: string) => void): () => void {
-    this.#unknownListeners.add(listener);
-    return () => this.#unknownListeners.delete(listener);
+    return this.#unknownListeners.add(listener);
   }
 
   /**
@@ -110,8 +110,7 @@ export class ResultDispatcher {
 
   /** Handles an announced result. If it does not fit into the inbox budget, a sweep finds it later. */
   #onResult(id: string, text: string): void {
-    if (!this.#options.drivers.has(decodeTaskId(id)?.run48 ?? ''))
-      for (const listener of this.#unknownListeners) listener(id);
+    if (!this.#options.drivers.has(decodeTaskId(id)?.run48 ?? '')) this.#unknownListeners.notify(id);
     else if (!this.inboxBudget.isFull && this.#sweep.mayFetch(text.length)) this.#workerReports.receive(id, text);
     else this.sweepSoon();
   }
@@ -128,7 +127,7 @@ export class ResultDispatcher {
     }
     await this.#sweep.run({ everything });
     for (const driver of drivers.values()) if (driver.run.view.state.cancelled !== '') driver.schedule();
-    if (!this.#isClosed) for (const listener of this.#sweepListeners) listener();
+    if (!this.#isClosed) this.#sweepListeners.notify();
   }
 
   #sweepLater(): void {

@@ -1,6 +1,7 @@
 // An observable map of which limit, if any, keeps canvases waiting in each canvas queue (a TaskQueue to which Celery
 // clients send whole canvases). Canvas intake writes it, and the TaskQueue controller reads it for the `TakesCanvases`
 // condition.
+import { Listeners } from '#core/base/listeners.ts';
 import type { CanvasLimitReason } from '#core/resources/task-queue/takes-canvases-reasons.ts';
 
 /** The state of one canvas queue's limits. */
@@ -16,7 +17,7 @@ export interface CanvasQueueLimitState {
 /** The state of each canvas queue, by the key of its TaskQueue. */
 export class CanvasQueueLimits {
   readonly #states = new Map<string, CanvasQueueLimitState>();
-  readonly #listeners = new Set<(key: string) => void>();
+  readonly #listeners = new Listeners<[key: string]>();
 
   /** Undefined until the runs of the queue have been counted. */
   get(key: string): CanvasQueueLimitState | undefined {
@@ -27,11 +28,10 @@ export class CanvasQueueLimits {
     const known = this.#states.get(key);
     if (state === undefined) this.#states.delete(key);
     else this.#states.set(key, state);
-    if (JSON.stringify(state) !== JSON.stringify(known)) for (const listener of this.#listeners) listener(key);
+    if (JSON.stringify(state) !== JSON.stringify(known)) this.#listeners.notify(key);
   }
 
   subscribe(listener: (key: string) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 }

@@ -1,5 +1,6 @@
 // Holds the set of namespaces that is assigned to this operator replica, and filters watch events down to it. It also
 // tracks which namespaces of the whole cluster have objects, and so need an operator.
+import { Listeners } from '#core/base/listeners.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { nameOf, type KubeObject } from '#io/kube/object.ts';
 import type { Reflector } from '#io/kube/reflector.ts';
@@ -15,8 +16,8 @@ export class LocalPartition implements Partition {
   readonly #watchCaches: readonly WatchCache[];
   readonly #timers: Timers;
   #namespaces: ReadonlySet<string> = new Set();
-  readonly #gainListeners = new Set<(namespaces: ReadonlySet<string>) => void>();
-  readonly #useListeners = new Set<() => void>();
+  readonly #gainListeners = new Listeners<[namespaces: ReadonlySet<string>]>();
+  readonly #useListeners = new Listeners();
   /** The number of objects in each namespace that has any. */
   readonly #objects = new Map<string, number>();
   readonly #neededUntilMs = new Map<string, number>();
@@ -49,8 +50,7 @@ export class LocalPartition implements Partition {
   }
 
   onGain(listener: (namespaces: ReadonlySet<string>) => void): () => void {
-    this.#gainListeners.add(listener);
-    return () => this.#gainListeners.delete(listener);
+    return this.#gainListeners.add(listener);
   }
 
   needs(namespace: string): void {
@@ -59,8 +59,7 @@ export class LocalPartition implements Partition {
 
   /** Calls `listener` when a namespace gets its first object. Returns a function that unsubscribes. */
   onFirstUse(listener: () => void): () => void {
-    this.#useListeners.add(listener);
-    return () => this.#useListeners.delete(listener);
+    return this.#useListeners.add(listener);
   }
 
   /** Replaces the partition's namespaces, and notifies the running term of those that are new. */
@@ -68,7 +67,7 @@ export class LocalPartition implements Partition {
     const gained = new Set(namespaces.filter((namespace) => !this.has(namespace)));
     this.#namespaces = new Set(namespaces);
     if (gained.size === 0) return;
-    for (const listener of this.#gainListeners) listener(gained);
+    this.#gainListeners.notify(gained);
     for (const watchCache of this.#watchCaches) watchCache.replay(gained);
   }
 
@@ -76,6 +75,6 @@ export class LocalPartition implements Partition {
     const before = this.#objects.get(namespace) ?? 0;
     if (before + by > 0) this.#objects.set(namespace, before + by);
     else this.#objects.delete(namespace);
-    if (before === 0) for (const listener of this.#useListeners) listener();
+    if (before === 0) this.#useListeners.notify();
   }
 }

@@ -99,7 +99,7 @@ async function applyToSelected(call: Invocation, names: readonly string[], { don
       if (!isKubeError(error) || error.code === 'Forbidden' || error.code === 'Unreachable') throw error;
       if (error.code === 'NotFound' && names.length === 0) return false;
       refused += 1;
-      call.terminal.err(`${letter.name}: ${plainLine(error.message.replace(/^[A-Z]+ \S+: (\d+ )?/, ''))}\n`);
+      call.terminal.err(`${letter.name}: ${plainLine(error.detail)}\n`);
     }
     return true;
   };

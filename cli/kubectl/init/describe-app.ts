@@ -170,7 +170,7 @@ async function runAdmitted(call: Invocation, options: InitOptions, way: Way): Pr
       };
     } catch (error) {
       if (!isKubeError(error) || !/denied|quota|usage per|security context constraint/.test(error.message)) throw error;
-      const fields = fieldsForRefusal(error.message.replace(/^POST \S+/, ''), pod, way.python);
+      const fields = fieldsForRefusal(error.detail, pod, way.python);
       if (!namespaceChoosesUser && error.message.includes('security context constraint')) namespaceChoosesUser = true;
       else if (Object.keys(fields).length > 0) Object.assign(policyFields, fields);
       else

@@ -1,5 +1,6 @@
 // Remembers the task ids that were recently revoked in a namespace, as Celery's workers do, so that the engine can stop
 // the tasks to which a client gave these ids.
+import { Listeners } from '#core/base/listeners.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { engineFailure } from '#core/runs/workflow/state/failure.ts';
 
@@ -26,7 +27,7 @@ export interface Revoke {
 /** A size-limited set of revoked ids, with listeners. */
 export class RevokedIds {
   readonly #revokes = new Map<string, Revoke & { readonly isOfEngine: boolean }>();
-  readonly #listeners = new Set<(ids: readonly string[]) => void>();
+  readonly #listeners = new Listeners<[ids: readonly string[]]>();
 
   get isEmpty(): boolean {
     return this.#revokes.size === 0;
@@ -48,7 +49,7 @@ export class RevokedIds {
       if (this.#revokes.size <= maxRevokes) break;
       this.#revokes.delete(id);
     }
-    for (const listener of this.#listeners) listener(ids);
+    this.#listeners.notify(ids);
   }
 
   /** The latest revoke of a client id, if a client sent it and it applies to a run that began at `begunAtMs`. */
@@ -61,7 +62,6 @@ export class RevokedIds {
 
   /** Calls `listener` after each request. Returns a function that unsubscribes. */
   subscribe(listener: (ids: readonly string[]) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 }

@@ -1,5 +1,6 @@
 // Holds one `RunEngine` for each open connection. It opens engines on demand, closes them with their connection, and
 // remembers their unfinished runs for the next engine.
+import { Listeners } from '#core/base/listeners.ts';
 import type { Timers } from '#core/base/timers.ts';
 import { connectionKeyOf, type ConnectionRef, type OpenConnection } from '../../connections/connection-state.ts';
 import type { DepthReading } from '../../maintenance/depths/depth-reading.ts';
@@ -40,7 +41,7 @@ export class EngineRegistry {
    * The latest reading of each connection. A new engine must know which queues are keyed before it publishes anything.
    */
   readonly #readings = new WeakMap<OpenConnection, Reading>();
-  readonly #listeners = new Set<OpenListener>();
+  readonly #listeners = new Listeners<Parameters<OpenListener>>();
   /**
    * What closed engines knew about their runs, by UID. It is retained because a server that comes back may have lost
    * data.
@@ -175,7 +176,7 @@ export class EngineRegistry {
         if (this.#engines.get(connection) !== entry) return;
         const reading = this.#readings.get(connection);
         if (reading !== undefined) passReading(engine, reading);
-        for (const listener of this.#listeners) listener(connection, engine);
+        this.#listeners.notify(connection, engine);
       },
       (error: unknown) => {
         this.#options.log.warn({ ...connection.ref, err: error }, 'could not load the runs of a connection');

@@ -1,5 +1,6 @@
 // The in-memory cache of queue depths. The job in `operator/maintenance/queues/read-depths.ts` stores a reading for each
 // connection, and controllers read it and subscribe to changes.
+import { Listeners } from '#core/base/listeners.ts';
 import type { RemoteControlStatus } from '#core/resources/worker-pool/remote-control.ts';
 import { ConnectionFindings } from '../../connections/connection-findings.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
@@ -23,7 +24,7 @@ export class Depths {
   /** What remote control has changed for each Celery pool, by the pool's UID. */
   readonly remoteControl = new ConnectionFindings<ReadonlyMap<string, RemoteControlStatus>>();
   readonly #readings = new Map<string, DepthReading>();
-  readonly #listeners = new Set<(change: DepthChange) => void>();
+  readonly #listeners = new Listeners<[change: DepthChange]>();
 
   /** Undefined while the connection does not work. */
   get(ref: ConnectionRef): DepthReading | undefined {
@@ -35,20 +36,20 @@ export class Depths {
     const before = this.#readings.get(key);
     if (reading !== undefined) {
       this.#readings.set(key, reading);
-      this.#notify({ ref, reading, queues: changedQueues(before, reading), podUids: changedPods(before, reading) });
+      this.#listeners.notify({
+        ref,
+        reading,
+        queues: changedQueues(before, reading),
+        podUids: changedPods(before, reading),
+      });
     } else if (before !== undefined) {
       this.#readings.delete(key);
       const podUids = new Set(before.leases.map(({ podUid }) => podUid));
-      this.#notify({ ref, queues: new Set(before.waiting.keys()), podUids });
+      this.#listeners.notify({ ref, queues: new Set(before.waiting.keys()), podUids });
     }
   }
 
   subscribe(listener: (change: DepthChange) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  }
-
-  #notify(change: DepthChange): void {
-    for (const listener of this.#listeners) listener(change);
+    return this.#listeners.add(listener);
   }
 }

@@ -1,6 +1,7 @@
 // Estimates each queue's arrival rate, departure rate and oldest wait from successive readings of its depth, for the
 // status of TaskQueues. The estimates are withheld while external workers consume from the queue, because their tasks
 // are not counted.
+import { Listeners } from '#core/base/listeners.ts';
 import { defined } from '#core/base/defined.ts';
 import {
   recordFlowReading,
@@ -56,7 +57,7 @@ type Listener = (change: { readonly ref: ConnectionRef; readonly queues: Readonl
 export class QueueFlows {
   readonly #options: QueueFlowsOptions;
   readonly #connections = new Map<string, ReadonlyMap<string, TrackedQueue>>();
-  readonly #listeners = new Set<Listener>();
+  readonly #listeners = new Listeners<Parameters<Listener>>();
   readonly #unsubscribe: () => void;
 
   constructor(options: QueueFlowsOptions) {
@@ -85,8 +86,7 @@ export class QueueFlows {
 
   /** Calls the listener when the number of workers of some queues changes. */
   subscribe(listener: Listener): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   close(): void {
@@ -106,7 +106,7 @@ export class QueueFlows {
     const queues = new Set(
       [...next].flatMap(([queue, each]) => (each.workers === before?.get(queue)?.workers ? [] : queue)),
     );
-    if (queues.size > 0) for (const listener of this.#listeners) listener({ ref, queues });
+    if (queues.size > 0) this.#listeners.notify({ ref, queues });
   }
 
   #track(queue: string, before: TrackedQueue = untracked, { reading, workers }: QueueSample): TrackedQueue {

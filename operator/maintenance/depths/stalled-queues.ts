@@ -1,5 +1,6 @@
 // Detects stalled queues: messages are waiting, but no worker has taken one for ten seconds. It is fed with every
 // reading of queue depths.
+import { Listeners } from '#core/base/listeners.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { DepthReading } from './depth-reading.ts';
 import { waitingForWorkers } from './keyed-queues.ts';
@@ -31,7 +32,7 @@ export class StalledQueues {
   readonly #waits = new Map<string, Map<string, Wait>>();
   /** Caches the results of `in` until the next change, because every reconciliation of a Workflow calls it. */
   readonly #stalledIn = new Map<string, readonly StalledQueue[]>();
-  readonly #listeners = new Set<(queue: StalledQueue) => void>();
+  readonly #listeners = new Listeners<[queue: StalledQueue]>();
 
   /** `nowMs` is a monotonic clock, in milliseconds. */
   constructor(nowMs: () => number) {
@@ -66,8 +67,7 @@ export class StalledQueues {
 
   /** Calls the listener when a queue becomes stalled, and when it no longer is. */
   subscribe(listener: (queue: StalledQueue) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 
   #update(ref: ConnectionRef, reading: DepthReading): void {
@@ -101,7 +101,7 @@ export class StalledQueues {
 
   #notify(queue: StalledQueue): void {
     this.#stalledIn.delete(queue.ref.namespace);
-    for (const listener of this.#listeners) listener(queue);
+    this.#listeners.notify(queue);
   }
 }
 

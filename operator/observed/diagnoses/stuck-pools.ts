@@ -1,5 +1,6 @@
 // An observable map of the WorkerPools that cannot run the pods that they request. The WorkerPool controller writes it.
 // Other pools read it to take over the work, and queues and Workflows to explain why tasks wait.
+import { Listeners } from '#core/base/listeners.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf } from '#io/kube/object.ts';
 import type { StuckPool, StuckVerdict } from '../../conditions/pool-stuck.ts';
@@ -14,7 +15,7 @@ interface StuckEntry extends StuckPool {
  */
 export class StuckPools {
   readonly #entries = new Map<string, StuckEntry>();
-  readonly #listeners = new Set<(namespace: string) => void>();
+  readonly #listeners = new Listeners<[namespace: string]>();
 
   /** By `namespace/name`. */
   get(key: string): StuckPool | undefined {
@@ -28,7 +29,7 @@ export class StuckPools {
     if (stuck !== undefined) this.#entries.set(key, { ...stuck, generation });
     else if (state === 'Able' || before?.generation !== generation) this.#entries.delete(key);
     if (isSame(before, this.#entries.get(key))) return;
-    for (const listener of this.#listeners) listener(namespace);
+    this.#listeners.notify(namespace);
   }
 
   forget(key: string): void {
@@ -40,8 +41,7 @@ export class StuckPools {
    * pods.
    */
   subscribe(listener: (namespace: string) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 }
 

@@ -1,5 +1,6 @@
 // Tracks for which steps of runs each pool holds pods that `startAhead` has started early. Cost accounting charges the
 // idle time of such a pod to that run.
+import { Listeners } from '#core/base/listeners.ts';
 import type { PodHold } from '#core/reports/cost/pod-account.ts';
 
 type HeldFor = Omit<PodHold, 'sinceMs'>;
@@ -8,7 +9,7 @@ type HeldFor = Omit<PodHold, 'sinceMs'>;
 export class HeldPods {
   readonly #nowMs: () => number;
   readonly #holds = new Map<string, readonly PodHold[]>();
-  readonly #listeners = new Set<(poolKey: string) => void>();
+  readonly #listeners = new Listeners<[poolKey: string]>();
 
   constructor(nowMs: () => number) {
     this.#nowMs = nowMs;
@@ -24,7 +25,7 @@ export class HeldPods {
     });
     if (holds.length === 0) this.#holds.delete(poolKey);
     else this.#holds.set(poolKey, holds);
-    for (const listener of this.#listeners) listener(poolKey);
+    this.#listeners.notify(poolKey);
   }
 
   of(poolKey: string): readonly PodHold[] {
@@ -32,8 +33,7 @@ export class HeldPods {
   }
 
   subscribe(listener: (poolKey: string) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+    return this.#listeners.add(listener);
   }
 }
 
