@@ -11,7 +11,9 @@ ARG BASE_IMAGE=gcr.io/distroless/cc-debian13:nonroot@sha256:29ee70762214fe8190ce
 FROM ${NODE_IMAGE} AS build
 WORKDIR /src
 COPY package.json package-lock.json ./
-RUN npm ci --ignore-scripts --no-audit --no-fund
+COPY scripts/node/package.json scripts/node/
+# The image gets the Node that the tests run on. That of NODE_IMAGE may be older.
+RUN npm ci --ignore-scripts --no-audit --no-fund && cp node_modules/node-linux-*/bin/node /usr/local/bin/node
 COPY . .
 RUN node scripts/bundle.ts
 
