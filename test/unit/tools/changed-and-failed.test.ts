@@ -6,7 +6,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../../../scripts/command.ts';
 import { changesIn } from '../../../tools/test-run/changes.ts';
 import { recordLastRuns, readLastRuns } from '../../../tools/test-run/last-runs.ts';
-import { affectedTestsFinder } from '../../../tools/test-run/affected-tests.ts';
+import { affectedTestsFinder, nearestTestsOf } from '../../../tools/test-run/affected-tests.ts';
 import { SUITES } from '../../../tools/test-run/request.mjs';
 import { testFilesOf } from '../../../tools/test-run/test-files.ts';
 
@@ -15,6 +15,20 @@ function newFolder(): string {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   return folder;
 }
+
+test('the tests of a source file that no test imports are those of its nearest user, not those that name its folder', () => {
+  const texts: Record<string, string> = {
+    'core/a.ts': '',
+    'core/b.ts': "import './a.ts';",
+    'core/c.ts': "import './b.ts';",
+    'test/b.test.ts': "import '#core/b.ts';",
+    'test/c.test.ts': "import '#core/c.ts';",
+    'test/folder.test.ts': "join(ROOT, 'core');",
+  };
+  const paths = Object.keys(texts);
+  const tests = paths.filter((path) => path.startsWith('test/')).map((path) => ({ path, suite: 'unit' as const }));
+  expect(nearestTestsOf('core/a.ts', tests, { paths, read: (path) => texts[path] ?? '' })).toEqual([tests[0]]);
+});
 
 describe('when only the tests affected by a change are run, a changed file selects a test', () => {
   const suite = 'integration';

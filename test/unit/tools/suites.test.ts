@@ -58,11 +58,10 @@ test('`npm test -- PATH` selects that file, even if it normally runs only with `
   expect(() => selected('missing.test.ts')).toThrow('missing.test.ts is not a file of this repository');
 });
 
-test('`npm test -- SOURCE_FILE` selects the tests that import the file, or else the nearest ones', () => {
+test('`npm test -- SOURCE_FILE` selects the tests that import the file', () => {
   const direct = selected('core/pools/scaling/decide-pool-size.ts');
   expect(direct).toContain('test/unit/scaling/pool-size.test.ts');
   expect(direct.filter((path) => !read(path).includes('/decide-pool-size.ts'))).toEqual([]);
-  expect(selected('tools/test-run/named-paths.ts')).toContain('test/unit/tools/changed-and-failed.test.ts');
   expect(select(requestOf(['python/arpeggio_launcher/step_ids.py'])).suites).toContain('static');
 });
 
