@@ -107,7 +107,7 @@ class TaskLayers:
             # Follows the calls in a batch of celery-batches. Outside the others, so that their errors fail the calls.
             outcomes.follow_calls if outcomes else None,
             # Ends a call whose batch has run. Outside the large values, which it no longer needs.
-            shared.return_known_value if shared and self._parts else None,
+            shared.return_known_value if shared else None,
             # Rebuilds the request and the exception that an errback gets. They are never large values.
             call_as_errback,
             # Replaces references with large values. Innermost, so that only the task's function holds them.

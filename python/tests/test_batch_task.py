@@ -8,8 +8,10 @@ from celery.exceptions import ImproperlyConfigured
 from arpeggio_celery import BatchTask
 from arpeggio_launcher.app_reports.app_description import describe
 from arpeggio_launcher.batching.batch_keys import batch_key_of
-from arpeggio_launcher.batching.shared_runs import Call, SharedRuns
-from arpeggio_launcher.shared_with_operator import BATCH_HEADER, ON_LOST_HEADER
+from arpeggio_launcher.batching.shared_runs import Call
+from arpeggio_launcher.large_values.arguments import LargeArguments
+from arpeggio_launcher.shared_with_operator import BATCH_HEADER, GIVEN_VALUES_HEADER, ON_LOST_HEADER
+from arpeggio_launcher.task_layers import TaskLayers
 from arpeggio_launcher.user_app.sample_call import sample_call_of
 
 
@@ -18,6 +20,19 @@ def task_of(function, **options):
     function.__name__ = 'model'  # Celery makes no task of a lambda.
     options = {'base': BatchTask, 'batch_size': 64, **options}
     return app.task(name='model', shared=False, lazy=False, **options)(function)
+
+
+class FakeStore(LargeArguments):
+    """A tuple stands for the reference to a large value."""
+
+    def resolve(self, request, args, kwargs):
+        return [resolved(each) for each in args], kwargs
+
+
+def resolved(value):
+    if isinstance(value, list):
+        return [resolved(each) for each in value]
+    return value[0] if isinstance(value, tuple) else value
 
 
 def run_batch(function, items, **options):
@@ -29,15 +44,19 @@ def run_batch(function, items, **options):
         return function(items)
 
     task = task_of(model, **options)
+    TaskLayers(FakeStore(None, None), None).apply_around_run(task, task.app)
     tracer = trace.build_tracer('model', task, app=task.app)
     calls = [Call({'id': f'{id(seen)}-{at}', 'args': [each], 'kwargs': {}}, None) for at, each in enumerate(items)]
+    for call in calls:
+        if isinstance(call.args[0], tuple):
+            call.fields[GIVEN_VALUES_HEADER] = ['mark']
     ends = {}
 
     def trace_call(_name, task_id, fields, body, *_):
         ends[task_id] = tracer(task_id, body[0], body[1], fields)
         return ends[task_id]
 
-    SharedRuns(task, None, None).run(calls, trace_call, wants_reprs=False)
+    task.arpeggio_shared_runs.run(calls, trace_call, wants_reprs=False)
     outcomes = [ends[call.fields['id']] for call in calls]
     return [type(end.info.retval).__name__ if end.info else end.retval for end in outcomes], seen
 
@@ -83,6 +102,27 @@ def test_an_item_that_the_apps_own_call_converts_shares_no_list_with_unconverted
             return self.run(str(item))
 
     assert run_batch(lambda items: items, [1, 2], base=Converting) == (['1', '2'], [['1'], ['2']])
+
+
+class Wrapping(BatchTask):
+    def __call__(self, item):
+        return self.run(item if isinstance(item, list) else [item])
+
+
+def test_the_apps_own_call_converts_each_item_also_if_the_first_is_a_large_value():
+    assert run_batch(lambda items: items, [(1,), 2, (3,)], base=Wrapping) == ([[1], [2], [3]], [[[1]], [[2]], [[3]]])
+
+
+def test_the_apps_own_call_converts_an_item_also_if_it_leaves_the_first_as_it_is():
+    assert run_batch(lambda items: items, [[1], 2, [3]], base=Wrapping)[0] == [[1], [2], [3]]
+
+
+def test_large_values_share_a_batch_if_the_apps_own_call_leaves_them_as_they_are():
+    class Passing(BatchTask):
+        def __call__(self, item):
+            return self.run(item)
+
+    assert run_batch(lambda items: items, [(1,), 2, (3,)], base=Passing) == ([1, 2, 3], [[1, 2, 3]])
 
 
 def test_the_batch_of_a_map_is_passed_whole_and_fails_with_the_error_of_an_item():

@@ -79,7 +79,7 @@ class SharedRuns:
         self._arguments = arguments
         self._parts = parts
         # By the identity of its arguments, which its `Context` keeps, each call that is in the tracer.
-        self._traced: dict[int, tuple[Batch, Call]] = {}
+        self._traced: dict[int, tuple[Batch, Call | None]] = {}
         task.arpeggio_outcome_of = self._outcome_of
         for name in METHODS_OF_ONE_CALL:
             setattr(task, name, functools.partial(self._call_method, name))
@@ -103,9 +103,18 @@ class SharedRuns:
                     self._trace(batch, call, trace_call)
 
     def return_known_value(self, run: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
-        _, call = self._traced.get(id(request.args), (None, None))
-        is_known = call and call.value is not UNKNOWN and not isinstance(call.value, Exception)
-        return call.value if call and is_known else run(task, request, args, kwargs)
+        batch, call = self._traced.get(id(request.args), (None, None))
+        if not (batch and call) or batch.is_shared:
+            return run(task, request, args, kwargs)
+        # An item that the app's own `__call__` has converted runs alone, because the batch has the items as sent.
+        if task.arpeggio_split(args, kwargs)[0] is not task.arpeggio_split(request.args, request.kwargs)[0]:
+            if call.value is UNKNOWN:
+                _split(batch, 1)
+            else:
+                self._traced[id(request.args)] = batch, None
+        elif self._parts and call.value is not UNKNOWN and not isinstance(call.value, Exception):
+            return call.value
+        return run(task, request, args, kwargs)
 
     def _outcome_of(self, args: Any, kwargs: Any) -> Any:
         task, request = self._task, self._task.request
@@ -135,8 +144,6 @@ class SharedRuns:
         """Either finds the outcomes of the current part, or halves it."""
         task = self._task
         item, args, kwargs = task.arpeggio_split(args, kwargs)
-        if item is not task.arpeggio_split(request.args, request.kwargs)[0] and not request.get(GIVEN_VALUES_HEADER):
-            _split(batch, 1)  # The app's own `__call__` converts the item, and has not seen the others.
         items = [item, *self._other_items(batch)]
         batch.is_shared = len(items) > 1
         try:
