@@ -6,7 +6,6 @@ import csv
 import functools
 import logging
 import os
-import shutil
 import tempfile
 from pathlib import Path
 
@@ -20,7 +19,6 @@ from arpeggio_celery import BatchTask
 
 MODEL = os.environ.get('MODEL', 'sentence-transformers/all-MiniLM-L6-v2')
 CHECKPOINTS = Path(os.environ.get('CHECKPOINTS', tempfile.gettempdir()))
-LATEST = CHECKPOINTS / 'tickets.pt'
 TEAMS = ['account', 'billing', 'delivery']
 
 app = Celery('tasks')
@@ -71,7 +69,9 @@ def preprocess(tickets: list[dict]) -> list[dict]:
 def train(self: Task, samples: list[dict], epochs: int) -> dict:
     device, classifier = encoder().device, encoder().new_classifier()
     optimizer = torch.optim.Adam(classifier.parameters(), lr=0.05)
-    path, first_epoch = checkpoint_of(self), 0
+    # The first two groups of `root_id` identify the run. The rest changes with `kubectl arpeggio retry`.
+    model = f'tickets-{self.request.root_id[:13]}'
+    path, first_epoch = checkpoint_of(model), 0
     if path.exists():
         saved = torch.load(path, map_location=device)
         classifier.load_state_dict(saved['classifier'])
@@ -92,33 +92,31 @@ def train(self: Task, samples: list[dict], epochs: int) -> dict:
             save(path, {'classifier': classifier.state_dict(), 'optimizer': optimizer.state_dict(), 'epochs': epoch})
         if is_stopping:
             raise Reject(requeue=True)  # Another pod continues, and no retry is used.
-    shutil.copyfile(path, path.with_suffix('.draft')).replace(LATEST)
-    return {'device': device, 'resumed_at': first_epoch}
+    return {'model': model, 'device': device, 'resumed_at': first_epoch}
 
 
-@app.task(bind=True)
-def evaluate(self: Task, training: dict) -> dict:
+@app.task
+def evaluate(training: dict) -> dict:
     tickets = load('test')
-    teams = predict(checkpoint_of(self), [ticket['text'] for ticket in tickets])
+    teams = predict(training['model'], [ticket['text'] for ticket in tickets])
     return {**training, 'accuracy': sum(team == ticket['team'] for team, ticket in zip(teams, tickets)) / len(tickets)}
 
 
 @app.task(base=BatchTask, batch_size=32)
-def classify(texts: list[str]) -> list[str]:
-    """Each call sends one text. Calls of any caller share a batch, so all get the model that was trained last."""
-    return predict(LATEST, texts)
+def classify(texts: list[str], model: str) -> list[str]:
+    """Each call sends one text. Only calls that name the same model share a batch."""
+    return predict(model, texts)
 
 
 @torch.no_grad()
-def predict(checkpoint: Path, texts: list[str]) -> list[str]:
+def predict(model: str, texts: list[str]) -> list[str]:
     classifier = encoder().new_classifier()
-    classifier.load_state_dict(torch.load(checkpoint, map_location=encoder().device)['classifier'])
+    classifier.load_state_dict(torch.load(checkpoint_of(model), map_location=encoder().device)['classifier'])
     return [TEAMS[index] for index in classifier(encoder().embed(texts)).argmax(dim=1).tolist()]
 
 
-def checkpoint_of(task: Task) -> Path:
-    """The first two groups of `root_id` identify the run. The rest changes with `kubectl arpeggio retry`."""
-    return CHECKPOINTS / f'tickets-{task.request.root_id[:13]}.pt'
+def checkpoint_of(model: str) -> Path:
+    return CHECKPOINTS / f'{model}.pt'
 
 
 def save(path: Path, state: dict) -> None:

@@ -26,7 +26,8 @@ const manifest = (file: string): string => readFileSync(join(example, file), 'ut
 const [queue, pool] = loadAll(manifest('pools.yaml')) as [object, WorkerPool];
 const folder = mkdtempSync('/tmp/arpeggio-torch-');
 const checkpoints = mkdtempSync('/tmp/arpeggio-checkpoints-');
-const rightResult = [{ accuracy: 1, device: 'cpu' }, ['account', null, 'billing', 'delivery']];
+const evaluation = { model: expect.stringMatching(/^tickets-/) as string, accuracy: 1, device: 'cpu' };
+const rightResult = [evaluation, ['account', null, 'billing', 'delivery']];
 const patiently = { timeout: 300_000, interval: 500 };
 let pytorch: PyTorchInstallation;
 let kubectl: Kubectl;
