@@ -26,7 +26,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.intake import is_shutting_down
 from ..consuming.running_tasks import snapshot_of
 from ..large_values.memory_files import INPUT, OUTPUT, create_file, map_values, write_values
-from ..shared_with_operator import BATCH_HEADER, GIVEN_VALUES_HEADER
+from ..shared_with_operator import BATCH_HEADER, GIVEN_VALUES_HEADER, ON_LOST_HEADER
 
 if TYPE_CHECKING:
     from ..worker_parts import WorkerParts
@@ -76,7 +76,7 @@ class Overlap:
             return
         on_accepted, on_success, name = request.on_accepted, request.on_success, request.task.name
         if name in self._short and len(self._uploads) < self._parts.pod.slots and self._may_store_later(request):
-            self._create(request, OUTPUT)
+            self._create(worker, request, OUTPUT)
 
         def on_start(*args: Any, **kwargs: Any) -> None:
             on_accepted(*args, **kwargs)
@@ -105,7 +105,9 @@ class Overlap:
         """Hooks and the app's own result backend must not learn of a success before its result is stored."""
         has_hook = any(task_has_custom(request.task, name) for name in ('on_success', 'on_failure', 'after_return'))
         is_awaited = has_hook or signals.task_success.receivers or self._parts.pod.keeps_result_store
-        return bool(self._parts.large_results and request.task.acks_late and not is_awaited)
+        # The next call could kill the pod during the upload.
+        may_run_again = request.task.acks_late and ON_LOST_HEADER not in request.request_dict
+        return bool(self._parts.large_results and may_run_again and not is_awaited)
 
     def _take_next(self, worker: WorkController, running: Request) -> None:
         intake = self._parts.intake
@@ -127,7 +129,8 @@ class Overlap:
             parts.in_flight.mark_waiting(parts.intake.tag_of(request))
         if not parts.intake.prefetches():
             worker.consumer.timer.call_after(HOLD_SECONDS, self._give_back, (worker, waiting[0]))
-        file = self._create(request, INPUT) if parts.values and GIVEN_VALUES_HEADER in request.request_dict else None
+        has_values = parts.values and GIVEN_VALUES_HEADER in request.request_dict
+        file = self._create(worker, request, INPUT) if has_values else None
         if file:
             fcntl.flock(file, fcntl.LOCK_EX)
             self._start(request, self._fetch, file)
@@ -138,8 +141,6 @@ class Overlap:
         if entry in waiting and not is_shutting_down() and not self._parts.intake.give_back([request]):
             waiting.remove(entry)
             state.task_ready(request)
-        if request in self._files:
-            self._clean_up_soon(worker)
 
     def _fetch(self, request: Request, file: io.FileIO) -> None:
         with contextlib.suppress(Exception):  # The task then fetches its values itself, and reports the error.
@@ -159,10 +160,11 @@ class Overlap:
         finally:
             self._uploads.discard(request)
 
-    def _create(self, request: Request, name: str) -> io.FileIO | None:
+    def _create(self, worker: WorkController, request: Request, name: str) -> io.FileIO | None:
         with contextlib.suppress(AttributeError, ValueError):  # The system has no such files, or refuses one.
             file = create_file(request.delivery_info, name)
             self._files.setdefault(request, {})[name] = file
+            self._clean_up_soon(worker)
             return file
         return None
 
@@ -171,11 +173,11 @@ class Overlap:
         self._threads[thread] = request
         thread.start()
 
-    def _clean_up_soon(self, worker: WorkController) -> None:
+    def _clean_up_soon(self, worker: WorkController, seconds: float = WAKE_SECONDS) -> None:
         """Freeing a large file takes milliseconds, so it waits until the next call is on its way."""
         if self._timer:
             self._timer.cancel()
-        self._timer = worker.consumer.timer.call_after(WAKE_SECONDS, self._clean_up, (worker,))
+        self._timer = worker.consumer.timer.call_after(seconds, self._clean_up, (worker,))
 
     def _clean_up(self, worker: WorkController) -> None:
         self._threads = {thread: request for thread, request in self._threads.items() if thread.is_alive()}
@@ -183,6 +185,8 @@ class Overlap:
         self._close([each for each in self._files if each not in in_use])
         if any(each in self._uploads or each not in state.reserved_requests for each in self._threads.values()):
             self._clean_up_soon(worker)
+        elif self._files:  # Their requests may end without a return, or be given back.
+            self._clean_up_soon(worker, HOLD_SECONDS)
 
     def _close(self, requests: list[Request]) -> None:
         for request in requests:

@@ -108,9 +108,9 @@ class Fetcher:
         self._send(('EXISTS', *self.idle.keys_to_poll(self._open_queues), *self._schedule_keys))
         return True
 
-    def fetch(self, queues: list[str], limit: int, at_work: int, is_for_batch: bool = False) -> None:
+    def fetch(self, queues: list[str], limit: int, at_work: int, is_for_batch: bool = False, **fields: object) -> None:
         limit = min(limit, limit if is_for_batch else self.claim_size) if self._is_order_known else 1
-        self._send(self._claim(queues, limit, at_work, self.acks.take_all()))
+        self._send(self._claim(queues, limit, at_work, self.acks.take_all(), **fields))
 
     def fetch_successor(self, slots: int) -> bool:
         """Sends a claim that waits for the successor of the step that was delivered last. Returns whether it has."""

@@ -158,7 +158,7 @@ class RedisIntake(Intake):
         # kombu reads a reply only below its count. Results that are being stored use that up too.
         qos.prefetch_count = max(qos.prefetch_count, 2 * self._pod.slots + 2)
         if qos.can_consume() and fetcher.channel.active_queues:
-            self._fetch(fetcher)
+            self._fetch(fetcher, isAhead=True)
             self._claim_ahead = fetcher.request
 
     def abandon(self, request: Request) -> None:
@@ -246,7 +246,7 @@ class RedisIntake(Intake):
             if queue.name not in self._instructions.queue_rules:
                 yield from (tasks.channel._q_for_pri(queue.name, step) for step in tasks.channel.priority_steps)
 
-    def _fetch(self, fetcher: Fetcher) -> None:
+    def _fetch(self, fetcher: Fetcher, **fields: object) -> None:
         channel, pod, weight_of = fetcher.channel, self._pod, self._instructions.weight_of
         queues = channel._queue_cycle.consume(len(channel.active_queues))
         limit = channel.qos.can_consume_max_estimate() or 1
@@ -260,7 +260,8 @@ class RedisIntake(Intake):
         if self._instructions.queue_rules and any(weight_of(queue) != 1 for queue in queues):
             # The queue that comes first is served first. Those with a higher weight come first more often.
             queues, limit = sorted(queues, key=lambda queue: -(random.random() ** (1 / weight_of(queue)))), 1
-        fetcher.fetch(queues, max(1, limit), len(state.reserved_requests), is_for_batch and batch_load.is_pure)
+        is_pure = is_for_batch and batch_load.is_pure
+        fetcher.fetch(queues, max(1, limit), len(state.reserved_requests), is_pure, **fields)
 
     def _deliver(self, channel: Channel, taken: Taken) -> None:
         # While its claim waited, the worker may have lost its free slot, or have been told to leave the queue.
