@@ -1060,6 +1060,7 @@ local isRead, marked = pcall(messages.withMarkedFloats, message, true)
 if isRead and marked then collectHeaders(marked.headers, rule, {lines = found.lines, isMarked = true}) end
 end
 pcall(collectFloats, message, rule, found.lines)
+if message.task and message.headers['arpeggio_batch'] == message.task then found.lines[redis.sha1hex('batch') .. 'false'] = true end
 if next(found.lines) == nil then return end
 local lines = {}
 for line in pairs(found.lines) do lines[#lines + 1] = line end
@@ -3029,7 +3030,7 @@ redis.call('DEL', worker.bells .. queue.name)
 if hasMore then wakeWorker(worker.bells .. queue.name) end
 end
 end
-if request.defaultStep then
+if request.defaultStep and not request.isAhead then
 """ + _IO_BROKERS_REDIS_IN_FLIGHT_IDLE_WORKERS_LUA + r"""end
 reply[1] = cjson.encode(facts)
 return reply

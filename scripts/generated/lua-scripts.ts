@@ -19,7 +19,7 @@ import {
 } from '#core/celery/headers/running-primary.ts';
 import { unstartedHeader, yieldedHeader } from '#core/celery/headers/redelivery.ts';
 import { stepIdHeader } from '#core/celery/headers/step-id-header.ts';
-import { deathsHeader, keyHeader } from '#core/celery/task-message.ts';
+import { batchHeader, deathsHeader, keyHeader } from '#core/celery/task-message.ts';
 import { failedReason } from '#core/tasks/execution/failed-dead-letter.ts';
 import { markLength } from '#core/queues/contents/entry-name.ts';
 import { HEAD_BYTES, TAIL_BYTES, WHOLE_BYTES } from '#core/queues/contents/list-entry.ts';
@@ -237,6 +237,7 @@ const constants: Readonly<Record<string, number | string>> = {
   LIST_IN_USE_KEY: keys.listInUse(''),
 
   // Message headers and other stored texts
+  BATCH_HEADER: batchHeader,
   CONTEXT_HEADERS: contextHeaders.join(' '),
   DEATHS_HEADER: deathsHeader,
   EJECTION_CORDON: ejectionCordon,

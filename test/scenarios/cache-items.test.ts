@@ -91,6 +91,9 @@ describe('a map that caches its results and processes its items in batches', () 
       const again = shown(await world.start(engine, 'c', embed(many, { batch: 3 })));
       await world.start(engine, 'd', embed([20]));
       expect([await work(world), again.result]).toEqual(['', tenfold(many)]);
+      // For a task with a batch size, this list is one item.
+      await world.start(engine, 'e', { task: 'embed', args: [[1, 2, 3]], cache });
+      expect(await work(world)).toBe('1,2,3');
     },
   );
 

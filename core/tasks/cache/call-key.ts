@@ -14,6 +14,8 @@ export interface CallContext {
   readonly version: string;
   /** `binary` changes what a task returns. */
   readonly isBinary: boolean;
+  /** Whether the first argument is a map's batch. A task with a batch size takes any other list for one item. */
+  readonly isBatch?: boolean;
   /** The connection, and the queue's name in its broker. */
   readonly queue: readonly [connection: string, name: string];
   /** The headers that the caller set. */
@@ -25,9 +27,17 @@ export interface CallContext {
  * are ignored, and a large value is identified by its content, not its location. A change of the format makes all
  * stored entries miss.
  */
-export function callKeyText({ task, args, kwargs }: Call, { version, isBinary, queue, headers }: CallContext): string {
+export function callKeyText({ task, args, kwargs }: Call, context: CallContext): string {
+  const { version, isBinary, isBatch = false, queue, headers } = context;
   const lines = applicationHeadersOf(headers).map(([name, value]) => quote(name) + canonical(value));
-  const head = stringifyJson([task, version, isBinary, queue, [...new Set(lines)].toSorted()]);
+  const head = stringifyJson([
+    task,
+    version,
+    isBinary,
+    queue,
+    [...new Set(lines)].toSorted(),
+    ...(isBatch ? ['batch'] : []),
+  ]);
   return [head, ...[kwargs, ...args].map(comparable)].join('\n');
 }
 

@@ -94,6 +94,8 @@ local function openApplicationHeaders(messages)
       if isRead and marked then collectHeaders(marked.headers, rule, {lines = found.lines, isMarked = true}) end
     end
     pcall(collectFloats, message, rule, found.lines)
+    -- A task with a batch size takes a list for one item, unless it is a map's batch. This line names no header either.
+    if message.task and message.headers['BATCH_HEADER'] == message.task then found.lines[redis.sha1hex('batch') .. 'false'] = true end
     if next(found.lines) == nil then return end
     local lines = {}
     for line in pairs(found.lines) do lines[#lines + 1] = line end

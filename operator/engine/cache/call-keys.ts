@@ -126,7 +126,8 @@ function keysOfTask(run: KeyedRun, task: CachedTask, bounds: CacheLimits | undef
   if (map !== undefined && !itemsExceedCache(fullMembersOf(view, map.map, member), map.map.chunk ?? 1, bounds))
     return keysOfItems(run, task, itemTextsOf(view, map.map, member));
   const due = callOf(view, step, member, noOutcome);
-  return due.form === 'Plain' ? keysOfCall(run, due.call, task) : { keys: { key: undefined }, characters: 0 };
+  if (due.form !== 'Plain') return { keys: { key: undefined }, characters: 0 };
+  return keysOfCall(run, due.call, task, step.batch !== undefined);
 }
 
 /** How many members a map would have without groups, as `ItemSorter` counted them. */
@@ -149,7 +150,12 @@ export function keysOfItems(run: KeyedRun, task: Omit<CachedTask, 'at'>, items: 
   return { keys: { ...keys, items: items.map((item) => itemKeyOf(empty, item)) }, characters };
 }
 
-function keysOfCall({ view, settings }: KeyedRun, call: Call, task: Omit<CachedTask, 'at'>): ComputedKeys {
+function keysOfCall(
+  { view, settings }: KeyedRun,
+  call: Call,
+  task: Omit<CachedTask, 'at'>,
+  isBatch = false,
+): ComputedKeys {
   const { policy, step, member, route } = task;
   const characters = call.args.reduce((sum, text) => sum + text.length, call.kwargs.length);
   if (route === undefined) return { keys: { key: undefined }, characters };
@@ -158,6 +164,7 @@ function keysOfCall({ view, settings }: KeyedRun, call: Call, task: Omit<CachedT
   const key = cacheKeyOf(withContentDigests(view.state, call), {
     version: policy.version,
     isBinary: step.binary === true,
+    isBatch,
     queue: [route.broker, route.queue],
     headers,
   });

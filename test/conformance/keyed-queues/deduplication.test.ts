@@ -80,6 +80,23 @@ const headerPairs = [
 const inMs = (ms: number): string => new Date(Date.now() + ms).toISOString();
 const HOUR_MS = 3_600_000;
 
+test.each([{}, { ignoreHeaders: ['*'] }])(
+  "deduplication (`unique`) with %j does not merge a map's batch with a call whose item is that list",
+  async (rule) => {
+    const { send, drain, tend } = await lab({ unique: [{ task: 'work', ...rule }] });
+    const batch = { arpeggio_batch: 'work' };
+    const inherited = { arpeggio_batch: 'other' };
+    await send([
+      withHeaders('a1', {}),
+      withHeaders('b1', batch),
+      withHeaders('a2', inherited),
+      withHeaders('b2', batch),
+    ]);
+    expect((await tend()).separatedByHeader).toBeUndefined();
+    expect((await drain()).flatMap((claim) => claim.split(' ')).toSorted()).toEqual(['a1', 'a2=a1', 'b1', 'b2=b1']);
+  },
+);
+
 describe('deduplication (`unique`) of calls with numbers', () => {
   describe.each([{}, { key: 'args[0]' }, { key: 'headers.absent | args[0]' }, { ignoreHeaders: ['*'] }])(
     '%j',

@@ -25,6 +25,7 @@
 -- - request.nowMs: optional. The time by the worker's clock, by which messages expire.
 -- - request.ended: optional. Tags to remove from the in-flight record first, because their tasks have ended.
 -- - request.defaultStep: optional. The suffix of the list that is always in use. With it, the reply says how to wait.
+-- - request.isAhead: optional. The worker has no free slot, so it must not take the place of an idle one.
 -- - request.wasIdle: optional. The previous reply had `isIdle`.
 -- - request.parent: optional. The id of a task that the worker runs, if this call has waited behind a `BLMOVE` on the
 --   default list of its only queue. Unless that task has sent the list's next message, the reply is `againMs: 0`.
@@ -342,7 +343,7 @@ for _, queue in ipairs(queues) do
     if hasMore then wakeWorker(worker.bells .. queue.name) end
   end
 end
-if request.defaultStep then
+if request.defaultStep and not request.isAhead then
 --include idle-workers.lua
 end
 reply[1] = cjson.encode(facts)
