@@ -179,6 +179,8 @@ export interface Consumer {
    * enough other tasks. Otherwise the suspect waits until this worker is less busy, or another worker claims it.
    */
   claim(maxMessages: number, runningTasks?: number): Promise<readonly Delivery[]>;
+  /** True if the latest claim met no limit or key of a queue, no suspect and no cordon. */
+  readonly isUnlimited?: boolean;
   /**
    * Tells the consumer which tasks the worker would run. While the results Redis is down it returns no others, because
    * they would keep their slots until their end is stored.

@@ -61,6 +61,8 @@ export interface MessageProcessorOptions {
   /** Called after each message that was released, and when `freeing` or the capacity of `ejection` may have changed. */
   readonly onRelease: () => void;
   readonly skipped: SkippedCalls;
+  /** See `Overlap.storing`. */
+  readonly storing: Set<string>;
 }
 
 export class MessageProcessor {
@@ -106,15 +108,19 @@ export class MessageProcessor {
     this.#context = { newId: ports.newId, arityOf, defaultsOf, origin: settings.hostname };
   }
 
-  /** The number of messages that are being handled. A batch counts as one. */
+  /** The number of slots in use. A batch of single calls takes one. */
   get busy(): number {
-    return this.#busy;
+    return this.#busy - this.#options.storing.size;
   }
 
-  /** Undefined beside a suspect or in an ejected pod, where the end of a task changes the capacity, and beside a batch. */
+  /** True beside a suspect or in an ejected pod, where the end of a task changes the capacity. */
+  get isLimited(): boolean {
+    return this.#suspectLimits.size > 0 || (this.ejection?.capacity ?? Infinity) < Infinity;
+  }
+
+  /** Undefined if a settlement need not free one slot. */
   get freeing(): FreeingSlots | undefined {
-    const isLimited = this.#suspectLimits.size > 0 || (this.ejection?.capacity ?? Infinity) < Infinity;
-    return isLimited || this.#runningBatches > 0 ? undefined : this.#settler.freeing;
+    return this.isLimited || this.#runningBatches + this.#options.storing.size > 0 ? undefined : this.#settler.freeing;
   }
 
   /** How many tasks may run at once because of suspects; `Infinity` when there are none. */
@@ -197,7 +203,7 @@ export class MessageProcessor {
     } catch (error) {
       this.#logUnhandled(delivery, error);
     }
-    meter?.ended(ports.nowMs());
+    if (!this.#options.storing.delete(delivery.tag)) meter?.ended(ports.nowMs());
     this.#release(delivery);
     this.#freeSlot();
   }

@@ -12,6 +12,7 @@ import type { Delivery } from '#io/brokers/broker.ts';
 import { formatLogLine } from '../logs/format-log-line.ts';
 import { isMap } from '../tasks/calls/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
+import type { Overlap } from './batching/overlap.ts';
 import type { CallSupport, RunsBatch } from './runners/call-runner.ts';
 import { LargeValues } from './large-values.ts';
 import { DeferredStartReports } from './reporting/deferred-start-reports.ts';
@@ -58,8 +59,10 @@ export class TaskExecutor {
   #isDraining = false;
   readonly #deferredStarts: DeferredStartReports;
   readonly #values: LargeValues;
+  readonly #overlap: Overlap | undefined;
 
-  constructor(ports: TaskExecutorPorts, settings: WorkerSettings) {
+  constructor(ports: TaskExecutorPorts, settings: WorkerSettings, overlap?: Overlap) {
+    this.#overlap = overlap;
     this.tally = ports.tally ?? new TaskCounters();
     this.#ports = ports;
     this.#settings = settings;
@@ -86,7 +89,7 @@ export class TaskExecutor {
     try {
       const refused = this.#values.refusalOf(message);
       if (refused !== undefined) return refused;
-      const outcome = await this.#call(message, info, {
+      const outcome = await this.#call(delivery, info, {
         running,
         support: this.#supportOf(delivery, running, states, batch),
       });
@@ -124,16 +127,18 @@ export class TaskExecutor {
 
   /** Makes the call within a span of its own, if tracing is enabled. */
   async #call(
-    message: TaskMessage,
+    delivery: Delivery,
     info: TaskInfo | undefined,
     { running, support }: { readonly running: TaskExecution; readonly support: CallSupport },
   ): Promise<Outcome> {
+    const { message } = running;
     const runner = info?.inline === true ? this.#ports.inline : this.#ports.threads;
     const span = TaskSpan.begin(message, this.#ports);
     const call = taskCallOf(span?.message ?? message, this.#settings.hostname, this.#ports.logs?.begin(running));
     const outcome = running.correctOutcome(await runner.run(call, support));
     if (running.isRevoked) await running.untilStopped();
     span?.end(outcome, this.#ports.nowMs());
+    this.#overlap?.returned(delivery, message, outcome);
     return outcome;
   }
 

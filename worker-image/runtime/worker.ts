@@ -8,6 +8,7 @@ import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.
 import { serveRemoteControl } from '../control/dispatch-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './runners/call-runner.ts';
+import { Overlap } from './batching/overlap.ts';
 import { WaitingBatches, type WaitingCall } from './batching/waiting-batches.ts';
 import { MAX_CLAIM_SIZE, claimSizeFor } from './intake/claim-size.ts';
 import { DelayBuffer, delayedLimits } from './intake/delay-buffer.ts';
@@ -48,6 +49,7 @@ export class TaskWorker implements ControlledWorker {
   readonly #processor: MessageProcessor;
   readonly #skipped: SkippedCalls;
   readonly batches: WaitingBatches;
+  readonly #overlap: Overlap;
   #reportedSizes: WaitingBatches['sizes'];
   /** Undefined if the broker has no schedule. */
   readonly #etaScheduler: EtaScheduler | undefined;
@@ -71,7 +73,8 @@ export class TaskWorker implements ControlledWorker {
     this.queues = new ServedQueues(ports, settings.queues);
     this.startedMs = ports.nowMs();
     this.logicalClock = ports.logicalClock ?? new LogicalClock();
-    this.runs = new TaskExecutor(ports, settings);
+    this.#overlap = this.#openOverlap();
+    this.runs = new TaskExecutor(ports, settings, this.#overlap);
     this.delayed = new DelayBuffer(settings.delayed ?? delayedLimits, ports);
     this.batches = new WaitingBatches(ports, MAX_DUE_PER_SLOT * settings.concurrency, () => this.#startBatches());
     this.#skipped = new SkippedCalls(this.delayed, this.queues, ports);
@@ -98,6 +101,7 @@ export class TaskWorker implements ControlledWorker {
       isRevoked,
       onRelease: () => this.#onRelease(),
       skipped: this.#skipped,
+      storing: this.#overlap.storing,
     });
     ports.consumer.screenWith?.(({ id, task }) => ports.tasks.has(task) && !isRevoked(id));
     const { schedule } = ports.consumer;
@@ -111,6 +115,17 @@ export class TaskWorker implements ControlledWorker {
         keep: ({ delivery, message }, delayMs) => this.#wait(delivery, { todo: 'Wait', message, delayMs }),
         begin: (delivery) => this.#resume(delivery),
       });
+  }
+
+  #openOverlap(): Overlap {
+    return new Overlap({
+      slots: this.settings.concurrency,
+      isLimited: () => this.#ports.consumer.isUnlimited !== true || this.#processor.isLimited,
+      onSlotFree: () => {
+        this.runs.tally.work.ended(this.#ports.nowMs());
+        this.#onRelease();
+      },
+    });
   }
 
   get busy(): number {
@@ -238,7 +253,7 @@ export class TaskWorker implements ControlledWorker {
       Math.max(this.batches.claimSizeFor(this.#capacity - running), this.#minClaimSize),
       MAX_CLAIM_SIZE,
     );
-    const deliveries = await consumer.claim(size, running);
+    const deliveries = await consumer.claim(size, running + this.#overlap.storing.size);
     // If the settlements have failed, their slots stay in use, and `#dispatch` requeues the surplus.
     await settling;
     this.#processor.reportCapacity();

@@ -30,15 +30,8 @@ export interface CallContext {
 export function callKeyText({ task, args, kwargs }: Call, context: CallContext): string {
   const { version, isBinary, isBatch = false, queue, headers } = context;
   const lines = applicationHeadersOf(headers).map(([name, value]) => quote(name) + canonical(value));
-  const head = stringifyJson([
-    task,
-    version,
-    isBinary,
-    queue,
-    [...new Set(lines)].toSorted(),
-    ...(isBatch ? ['batch'] : []),
-  ]);
-  return [head, ...[kwargs, ...args].map(comparable)].join('\n');
+  const head = stringifyJson([task, version, isBinary, queue, [...new Set(lines)].toSorted()]);
+  return [isBatch ? `batch ${head}` : head, ...[kwargs, ...args].map(comparable)].join('\n');
 }
 
 /** The same for one item of a chunk or batch. `emptyKey` is the key of that call with no items. */

@@ -133,6 +133,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
     return this.#redisConsumer.isFreeingSlots;
   }
 
+  get isUnlimited(): boolean {
+    return this.#redisConsumer.isUnlimited === true && !this.#outage.isOn;
+  }
+
   get isDrained(): boolean {
     return this.#redisConsumer.isDrained === true && !this.isCordoned && !this.#outage.isOn && this.#feed.isDrained;
   }

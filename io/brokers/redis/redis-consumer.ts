@@ -114,6 +114,7 @@ class ConsumerOnRedis implements RedisConsumer {
   #isBlocked = false;
   /** Whether the latest claim met no limit of a queue, no suspect, and no empty keyed queue. */
   #mayPipeline = false;
+  #hasNoRules = false;
   left: ReadonlyMap<string, QueueAllowance> = new Map();
   parking: readonly KeyedQueueParking[] = [];
   againMs: number | undefined;
@@ -177,9 +178,14 @@ class ConsumerOnRedis implements RedisConsumer {
     const state = isLimited ? 'Limited' : keyedStateOf(this);
     // A worker claims from an empty keyed queue anyway when a task has ended, so a pipelined claim would be a second one.
     this.#mayPipeline = ['NotKeyed', 'Pending'].includes(state);
+    this.#hasNoRules = state === 'NotKeyed';
     this.isDrained = deliveries.length < maxMessages && ['NotKeyed', 'Empty'].includes(state);
     for (const { tag, suspicion } of deliveries) this.#inFlight.set(tag, suspicion?.death);
     return deliveries;
+  }
+
+  get isUnlimited(): boolean {
+    return this.#hasNoRules && !this.isCordoned;
   }
 
   get canEndSteps(): boolean {

@@ -1,10 +1,6 @@
 // A prefork worker with one slot fetches and stores the values of a map's batches while another batch runs. The value
 // store is a fake, which can delay and refuse an upload.
-import { once } from 'node:events';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
-import { buffer } from 'node:stream/consumers';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
@@ -15,6 +11,7 @@ import { startLaunched } from '../../support/launched-celery.ts';
 import type { BoundProcess } from '../../support/processes/bound-process.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
+import { letterStoreFixture } from '../../support/servers/letter-store.ts';
 
 const app = new URL('../celery/overlapping.py', import.meta.url).pathname;
 const redis = redisFixture();
@@ -24,25 +21,7 @@ const spec = {
   chain: [{ map: { task: 'prepare', range: 5 } }, { map: { task: 'infer', batch: 1 } }, { task: 'letters' }],
 };
 
-const objects = new Map<string, Buffer>();
-/** An object is known by its last byte: `c` is the input of the batch 2, and `C` its result. */
-const letterOf = (content: Buffer | undefined): string => content?.toString('latin1', content.length - 1) ?? '';
-let requests: string[];
-/** Resolves with the status of the upload of `C`. */
-let upload: PromiseWithResolvers<number>;
-
-const store = createServer((request, response) => {
-  void buffer(request).then(async (body) => {
-    const path = request.url ?? '';
-    if (request.method === 'PUT') objects.set(path, body);
-    requests.push(`${request.method} ${letterOf(objects.get(path))}`);
-    response.statusCode = letterOf(body) === 'C' ? await upload.promise : 200;
-    response.end(request.method === 'GET' ? objects.get(path) : '');
-  });
-});
-
-beforeAll(() => once(store.listen(0, '127.0.0.1'), 'listening'));
-afterAll(() => void store.close());
+const store = letterStoreFixture();
 
 describe.each(['Redis', 'RabbitMQ'])('a map with `batch` in a Celery pool with one slot, on %s', (broker) => {
   let workflows: CeleryWorkflows;
@@ -60,21 +39,19 @@ describe.each(['Redis', 'RabbitMQ'])('a map with `batch` in a Celery pool with o
   };
   const startUntilUploading = async () => {
     const run = await workflows.start(spec);
-    await expect.poll(() => requests, patiently).toContain('PUT C');
+    await expect.poll(() => store.requests, patiently).toContain('PUT C');
     await expect.poll(begun, patiently).toMatch(/^0123/);
     return run;
   };
 
   beforeAll(async () => {
-    const values = `s3://bucket?endpoint=http://127.0.0.1:${(store.address() as AddressInfo).port}`;
-    const keys = { values, valuesAccessKey: 'access', valuesSecretKey: 'secret' };
     const connection = broker === 'Redis' ? redis.connection(0) : withBroker(redis.connection(1), rabbit.url);
     if (broker === 'RabbitMQ') {
       const transport = openAmqp({ address: rabbit.address, name: 'test' });
       await transport.prepare({ queue: 'celery' }).finally(() => transport.close());
     }
     const payloadLimits = { ...defaultPayloadLimits, byReference: 'ForTasks' } as const;
-    workflows = await CeleryWorkflows.open({ ...connection, ...keys }, 'celery', { payloadLimits });
+    workflows = await CeleryWorkflows.open({ ...connection, ...store.keys() }, 'celery', { payloadLimits });
     await startPod();
   });
   afterAll(async () => {
@@ -82,30 +59,27 @@ describe.each(['Redis', 'RabbitMQ'])('a map with `batch` in a Celery pool with o
     workflows.close();
   });
   beforeEach(async ({ onTestFailed }) => {
-    onTestFailed(() => console.log(requests.join(), pod.output().slice(-4_000)));
-    requests = [];
-    upload = Promise.withResolvers();
+    onTestFailed(() => console.log(store.requests.join(), pod.output().slice(-4_000)));
     await workflows.redis.del('begun', 'hold:2', 'hold:3');
   });
-  afterEach(() => upload.resolve(200));
 
   test('fetches the values of the next batch during a call, and gives that batch back if the call takes long', async () => {
-    upload.resolve(200);
+    store.upload.resolve(200);
     await workflows.redis.set('hold:2', 1);
     const run = await workflows.start(spec);
-    await expect.poll(() => requests, patiently).toContain('GET d');
+    await expect.poll(() => store.requests, patiently).toContain('GET d');
     expect(await waiting()).toBe(1);
     await expect.poll(waiting, patiently).toBe(0);
     expect(await begun()).toBe('012');
     await workflows.redis.del('hold:2');
     expect((await run.ended).result).toBe('"ABCDE"');
     expect(await begun()).toHaveLength(5);
-    expect(requests.filter((each) => each === 'GET c')).toHaveLength(1);
+    expect(store.requests.filter((each) => each === 'GET c')).toHaveLength(1);
   });
 
   test('runs the next batches during an upload, whose failure fails only its own batch', async () => {
     const run = await startUntilUploading();
-    upload.resolve(403);
+    store.upload.resolve(403);
     const { result, states } = await run.ended;
     expect(result).toMatch(/ValueNotStored.*the result cannot be stored/);
     expect(states.slice(-5, -1)).toEqual(['Succeeded', 'Succeeded', 'Failed', 'Succeeded']);
@@ -119,7 +93,7 @@ describe.each(['Redis', 'RabbitMQ'])('a map with `batch` in a Celery pool with o
     expect((await run.ended).state).toBe('Cancelled');
     await expect.poll(() => workflows.brokerKeys.hlen(record().unacked), patiently).toBe(0);
     expect(await begun()).toBe('0123');
-    upload.resolve(200);
+    store.upload.resolve(200);
     await workflows.redis.del('hold:3');
     expect((await workflows.run(spec)).result).toBe('"ABCDE"');
   });
@@ -131,7 +105,7 @@ describe.each(['Redis', 'RabbitMQ'])('a map with `batch` in a Celery pool with o
     const draining = pod;
     await startPod();
     expect(draining.child.exitCode).toBeNull();
-    upload.resolve(200);
+    store.upload.resolve(200);
     await stopped;
     expect((await run.ended).result).toBe('"ABCDE"');
     expect(await begun()).toHaveLength(5);
@@ -140,7 +114,7 @@ describe.each(['Redis', 'RabbitMQ'])('a map with `batch` in a Celery pool with o
   test('runs a batch again if its pod is killed during the upload', async () => {
     const run = await startUntilUploading();
     await pod.stop(0);
-    upload.resolve(200);
+    store.upload.resolve(200);
     await workflows.requeueFromFirstWorker(podUid);
     await startPod();
     expect((await run.ended).result).toBe('"ABCDE"');

@@ -28,7 +28,8 @@ export function openThreadLink(port: MessagePort): WorkerLink {
     results: new SharedResults(results),
     send(message) {
       if (message.kind === 'Printed') backlog.add(message.text);
-      port.postMessage(message);
+      const binary = message.kind === 'Ended' && 'binary' in message.outcome ? message.outcome.binary : undefined;
+      port.postMessage(message, binary ? [binary.content.buffer as ArrayBuffer] : []);
     },
     listen: (onMessage) => void port.on('message', onMessage),
     // Native libraries may use more, which can only be measured for the whole process.
