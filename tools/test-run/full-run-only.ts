@@ -196,6 +196,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/attached/attached-commands.test.ts': 'further commands and pool types, and Celery 5.2',
   'test/integration/celery-pools/celery-in-flight.test.ts': 'attached workers',
   'test/integration/celery-pools/celery-launcher.test.ts': 'the pace of eventlet, and of Celery 5.6',
+  'test/integration/typescript-worker/batch-overlap.test.ts': 'RabbitMQ',
   'test/integration/typescript-worker/slow-load.test.ts': 'RabbitMQ',
   'test/integration/module-life-cycle/module-life-cycle.test.ts':
     'a reload in a process, and repeated or stopped restarts',

@@ -8,6 +8,7 @@ import { withBroker } from '../../support/connection.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
 import { letterStoreFixture } from '../../support/servers/letter-store.ts';
+import { inFullRun } from '../../support/vitest/full-run.ts';
 import { startWorker, type WorkerProcess } from '../../support/worker-process.ts';
 
 const tasks = new URL('../worker/overlapping-tasks.ts', import.meta.url).pathname;
@@ -23,7 +24,9 @@ const spec = {
   ],
 };
 
-describe.each(['Redis', 'RabbitMQ'])('a map with `batch` in a TypeScript pool with one slot, on %s', (broker) => {
+const brokers = ['Redis', ...inFullRun('RabbitMQ')];
+
+describe.each(brokers)('a map with `batch` in a TypeScript pool with one slot, on %s', (broker) => {
   let workflows: CeleryWorkflows;
   let pod: WorkerProcess;
   let podUid: string;
