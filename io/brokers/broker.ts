@@ -177,8 +177,10 @@ export interface Consumer {
    *
    * Suspects, which may have killed a worker, come before all other messages. The worker claims one only if it runs few
    * enough other tasks. Otherwise the suspect waits until this worker is less busy, or another worker claims it.
+   *
+   * With `isAhead` the worker has no free slot, so it does not count as idle if it gets nothing.
    */
-  claim(maxMessages: number, runningTasks?: number): Promise<readonly Delivery[]>;
+  claim(maxMessages: number, runningTasks?: number, isAhead?: boolean): Promise<readonly Delivery[]>;
   /** True if the latest claim met no limit or key of a queue, no suspect and no cordon. */
   readonly isUnlimited?: boolean;
   /**

@@ -110,6 +110,10 @@ export class TaskExecutor {
     }
   }
 
+  fetchAhead(delivery: Delivery, message: TaskMessage): void {
+    void this.#overlap?.fetchAhead(delivery, message, (request) => this.#values.fetchFor(message, request));
+  }
+
   /**
    * Converts the outcome of a primary call into that of a duplicate, whose own run gets a large result stored. Never
    * rejects.
@@ -135,10 +139,11 @@ export class TaskExecutor {
     const runner = info?.inline === true ? this.#ports.inline : this.#ports.threads;
     const span = TaskSpan.begin(message, this.#ports);
     const call = taskCallOf(span?.message ?? message, this.#settings.hostname, this.#ports.logs?.begin(running));
+    this.#overlap?.began(delivery, message);
     const outcome = running.correctOutcome(await runner.run(call, support));
     if (running.isRevoked) await running.untilStopped();
     span?.end(outcome, this.#ports.nowMs());
-    this.#overlap?.returned(delivery, message, outcome);
+    this.#overlap?.returned(delivery, running, outcome);
     return outcome;
   }
 
@@ -202,7 +207,8 @@ export class TaskExecutor {
       batch,
       begin: () => (message.headers.has(referenceArgumentsHeader) ? undefined : running.begin()),
       hasValues: () => running.begin(),
-      requestValues: (request) => this.#values.fetchFor(message, request),
+      requestValues: (request) =>
+        this.#overlap?.takeFetched(delivery, request) ?? this.#values.fetchFor(message, request),
       updateState: async (state, metaText) => {
         if (!this.#lost.has(delivery.tag)) await states.write(this.#stateText(message, state, metaText));
       },

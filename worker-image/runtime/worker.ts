@@ -8,7 +8,7 @@ import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.
 import { serveRemoteControl } from '../control/dispatch-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './runners/call-runner.ts';
-import { Overlap } from './batching/overlap.ts';
+import { HOLD_MS, Overlap } from './batching/overlap.ts';
 import { WaitingBatches, type WaitingCall } from './batching/waiting-batches.ts';
 import { MAX_CLAIM_SIZE, claimSizeFor } from './intake/claim-size.ts';
 import { DelayBuffer, delayedLimits } from './intake/delay-buffer.ts';
@@ -120,6 +120,7 @@ export class TaskWorker implements ControlledWorker {
   #openOverlap(): Overlap {
     return new Overlap({
       slots: this.settings.concurrency,
+      nowMs: this.#ports.nowMs,
       isLimited: () => this.#ports.consumer.isUnlimited !== true || this.#processor.isLimited,
       onSlotFree: () => {
         this.runs.tally.work.ended(this.#ports.nowMs());
@@ -236,6 +237,7 @@ export class TaskWorker implements ControlledWorker {
       const running = this.busy - (freeing?.count ?? 0);
       try {
         if (running < this.#capacity) await this.#claim(running, freeing?.answered);
+        else if (this.#overlap.wantsNext) await this.#claimAhead();
         else await this.#untilSlotFree();
       } catch (error) {
         log.warn({ error: (error as Error).message }, 'could not fetch messages from the broker; trying again');
@@ -266,10 +268,32 @@ export class TaskWorker implements ControlledWorker {
       return consumer.awaitWork(this.#stop.signal);
     }
     const minClaimSize = this.#minClaimSize;
-    const isUseful = await this.#dispatch(deliveries);
+    const isUseful = await this.#dispatch(deliveries, (delivery, decision) => this.#start(delivery, decision));
     this.#afterClaim(isUseful);
     if (!isUseful && this.#minClaimSize <= minClaimSize) await pause(this.#ports, NOTHING_DUE_PAUSE_MS);
     else if (consumer.isDrained === true && this.busy < this.#capacity) await consumer.awaitWork(this.#stop.signal);
+  }
+
+  /** Gets only a message that waits now, which an idle worker would have taken. */
+  async #claimAhead(): Promise<void> {
+    this.#overlap.wantsNext = false;
+    if (this.delayed.dueCount > 0 || !this.batches.isEmpty) return;
+    const claimed = await this.#ports.consumer.claim(1, this.busy + this.#overlap.storing.size, true);
+    if (this.#stop.signal.aborted) await requeue(claimed, this.#ports);
+    else if (claimed.length > 0) await this.#dispatch(claimed, (...each) => this.#startAhead(...each));
+    this.#startBatches();
+  }
+
+  /** Like `#start`, but a map's batch may wait briefly for its slot. */
+  #startAhead(delivery: Delivery, decision: ReadyMessage): boolean {
+    if (decision.todo !== 'Run' || this.busy < this.#capacity) return this.#start(delivery, decision);
+    if (!this.#overlap.allows(delivery, decision.message)) return false;
+    const { tag } = delivery;
+    this.delayed.holdDue({ id: decision.message.id, delivery, dueMs: this.#ports.nowMs() });
+    this.runs.fetchAhead(delivery, decision.message);
+    const release = (): readonly Delivery[] => this.delayed.release((held) => held.delivery.tag === tag);
+    this.#ports.after(HOLD_MS, () => void requeue(release(), this.#ports));
+    return true;
   }
 
   /** If more calls may wait in the queue, the next claim adds them to their batch. */
@@ -312,7 +336,10 @@ export class TaskWorker implements ControlledWorker {
    * Starts the claimed messages, schedules them, or holds them until they are due. Returns false if none was due and
    * none could be held.
    */
-  async #dispatch(deliveries: readonly Delivery[]): Promise<boolean> {
+  async #dispatch(
+    deliveries: readonly Delivery[],
+    start: (delivery: Delivery, decision: ReadyMessage) => boolean,
+  ): Promise<boolean> {
     this.#ports.lease.claimed(deliveries.map(({ tag }) => tag));
     const surplus: Delivery[] = [];
     const early: EtaMessage[] = [];
@@ -321,7 +348,7 @@ export class TaskWorker implements ControlledWorker {
       const decision = this.#triage(delivery);
       if (decision.todo !== 'Wait') {
         isUseful = true;
-        if (!this.#start(delivery, decision)) surplus.push(delivery);
+        if (!start(delivery, decision)) surplus.push(delivery);
       } else if (this.#etaScheduler?.isEarly(decision.message) === true)
         early.push({ delivery, message: decision.message });
       else if (this.#wait(delivery, decision)) isUseful = true;

@@ -52,8 +52,13 @@ export function arrayOf({ dtype, shape, data }: Tensor): unknown {
   return rows === undefined ? items[0] : items;
 }
 
+/** Copies the bytes, unless their buffer holds nothing else. */
+export function ownBufferOf(data: Uint8Array): ArrayBuffer {
+  return (data.length === data.buffer.byteLength ? data : new Uint8Array(data)).buffer as ArrayBuffer;
+}
+
 function typedArrayOf(dtype: Exclude<TensorType, 'BOOL'>, data: Uint8Array): ArrayLike<unknown> {
-  const { buffer } = new Uint8Array(data);
+  const buffer = ownBufferOf(data);
   // A bfloat16 is the upper half of a float32.
   if (dtype === 'BF16') return new Float32Array(Uint32Array.from(new Uint16Array(buffer), (bits) => bits << 16).buffer);
   return new (Reflect.get(globalThis, arrayNames[dtype]) as new (from: ArrayBuffer) => Float32Array)(buffer);

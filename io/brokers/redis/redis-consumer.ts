@@ -159,13 +159,13 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#wake = this.#watch(queues);
   }
 
-  async claim(maxMessages: number, atWork = 0): Promise<readonly Delivery[]> {
+  async claim(maxMessages: number, atWork = 0, isAhead?: boolean): Promise<readonly Delivery[]> {
     await this.#requeueOrphans();
     const first = this.#nextTagNumber;
     // The tag numbers count as used before the reply arrives, because a call whose reply is lost may have used them.
     this.#nextTagNumber += maxMessages;
     this.#isReplyMissing = true;
-    const claimed = await this.#claims.claimMessages({ most: maxMessages, first, atWork });
+    const claimed = await this.#claims.claimMessages({ most: maxMessages, first, atWork, isAhead });
     this.#isReplyMissing = false;
     this.isCordoned = claimed === undefined;
     const { deliveries, leavesSome, isFreeingSlots, left, againMs, parking } = claimed ?? emptyClaimResult;

@@ -75,6 +75,19 @@ test('a new message in Redis wakes at most five idle workers, however many worke
   expect(seen.claims).toBeLessThanOrEqual(50);
 });
 
+test('a busy worker that asks for one more message does not take the place of an idle one', async () => {
+  const { client, watchersKey } = await lab(1);
+  const results = { db: 0, prefix: '', expiresSeconds: 60 };
+  const options = { client, openBlocking: () => redis.client(), db: 0, prefix: 'p:', queues: ['q'], results };
+  const busy = await openRedisConsumer({ ...options, podUid: 'busy' });
+  onTestFinished(() => busy.close());
+  await client.del(watchersKey);
+  await busy.claim(1, 1, true);
+  expect(await client.scard(watchersKey)).toBe(0);
+  await busy.claim(1, 1);
+  expect(await client.scard(watchersKey)).toBe(1);
+});
+
 test("a burst of messages wakes all idle workers without polling, including those that do not block on the queue's Redis lists", async () => {
   const { client, seen } = await lab(30);
   await client.lpush('p:q', ...Array.from({ length: 31 }, () => '{}'));

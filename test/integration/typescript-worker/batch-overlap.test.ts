@@ -1,4 +1,4 @@
-// A TypeScript worker with one slot stores the result of a map's batch while another batch runs.
+// A TypeScript worker with one slot fetches and stores the values of a map's batches while another batch runs.
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { defaultPayloadLimits } from '#core/base/payload-limits.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';

@@ -99,13 +99,14 @@ async function open({ isUnlimited = true, headersOf = (_item: number): object =>
 }
 
 describe("a TypeScript worker with one slot and a map's batches", () => {
-  test('stores the previous batch during a call, and runs one call at a time', async () => {
+  test('fetches the next batch and stores the previous one during a call, and runs one call at a time', async () => {
     const { broker, worker, clock, end, states } = await open();
-    expect(await end('run 0')).toBe('get 1,put 0,run 1');
-    expect([await states(), broker.count('q')]).toEqual(['-,-,-', 3]);
+    expect(broker.count('q')).toBe(4);
+    expect(await end('run 0')).toBe('get 1,get 2,put 0,run 1');
+    expect([await states(), broker.count('q')]).toEqual(['-,-,-', 2]);
     expect(worker.runs.tally.work.read(clock.nowMs())).toMatchObject({ running: 1, ended: 1 });
     expect([await end('put 0'), await states()]).toEqual(['', 'SUCCESS,-,-']);
-    expect(await end('run 1')).toBe('get 2,put 1,run 2');
+    expect(await end('run 1')).toBe('get 3,put 1,run 2');
     expect(worker.runs.tally.work.read(clock.nowMs())).toMatchObject({ running: 1, ended: 2 });
   });
 
@@ -113,10 +114,28 @@ describe("a TypeScript worker with one slot and a map's batches", () => {
     const { end } = await open();
     await end('run 0');
     expect(await end('run 1')).toBe('put 1');
-    expect(await end('put 1')).toBe('get 2,run 2');
+    expect(await end('put 1')).toBe('get 3,run 2');
   });
 
-  test('waits for the upload when it drains', async () => {
+  test('gives the next batch back after a second, and takes none ahead after a long call', async () => {
+    const { broker, clock, end } = await open();
+    await end('run 0', 'put 0');
+    await clock.advance(1_000);
+    expect([await end(), broker.count('q')]).toEqual(['', 3]);
+    expect([await end('run 1'), broker.count('q')]).toEqual(['get 2,put 1,run 2', 2]);
+  });
+
+  test('does not run a batch that is revoked while it waits', async () => {
+    const { worker, end, states } = await open();
+    await end('run 0', 'put 0');
+    worker.revoke(['2'], { terminate: true });
+    expect([await end('run 1', 'put 1'), await states()]).toEqual([
+      'get 3,get 4,put 1,run 3',
+      'SUCCESS,SUCCESS,REVOKED',
+    ]);
+  });
+
+  test('requeues the waiting batch when it drains, and waits for the upload', async () => {
     const { broker, worker, end, states } = await open();
     await end('run 0');
     let isDrained = false;
@@ -134,5 +153,11 @@ describe("a TypeScript worker with one slot and a map's batches", () => {
     const { broker, end } = await open(options);
     expect(await end('run 0')).toBe('put 0');
     expect([await end('put 0'), broker.count('q')]).toEqual(['get 1,run 1', 3]);
+  });
+
+  test('leaves a next message with `onLost: Fail` at the front of its queue', async () => {
+    const { broker, end } = await open({ headersOf: (item) => (item === 2 ? { [onLostHeader]: 'Fail' } : {}) });
+    expect([await end('run 0', 'put 0'), broker.count('q')]).toEqual(['get 1,put 0,run 1', 3]);
+    expect(await end('run 1')).toBe('get 2,put 1,run 2');
   });
 });

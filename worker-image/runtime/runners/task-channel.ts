@@ -25,7 +25,8 @@ export interface TaskChannel {
   readonly on: ListenerMethod;
   readonly off: ListenerMethod;
   readonly once: ListenerMethod;
-  postMessage(message: ToTaskThread): void;
+  /** A thread takes the buffers of `transfer` over. A process gets copies. */
+  postMessage(message: ToTaskThread, transfer?: ArrayBuffer[]): void;
   /** Resolves when it has exited. */
   terminate(): Promise<unknown>;
 }

@@ -27,6 +27,8 @@ const CLAIM_STEP_MS = 200;
 const CLAIM_STEPS = 5;
 /** The time for the shutdown hooks of a thread in which a task's code still runs, and must stop soon. */
 const BUSY_SHUTDOWN_TIMEOUT_MS = 2_000;
+/** Buffers with fewer bytes are copied, because Node's cost grows with the square of the number of transfers. */
+const MIN_TRANSFER = 32 * 1024;
 
 export interface ThreadOptions {
   /** The thread's script. */
@@ -317,7 +319,11 @@ export class ThreadSlot {
     if (message.kind === 'Question') {
       const { n, question, request } = message;
       void support.requestValues?.(request).then((answer) => {
-        if (!this.isDead) this.#post({ kind: 'Answer', n, question, answer });
+        const tensors = answer.kind === 'Stored' && 'tensors' in answer.content ? answer.content.tensors : [];
+        const transfer = tensors.flatMap(({ data }) =>
+          data.length < MIN_TRANSFER ? [] : (data.buffer as ArrayBuffer),
+        );
+        if (!this.isDead) this.#worker.postMessage({ kind: 'Answer', n, question, answer }, transfer);
       });
     }
     if (message.kind === 'State') {

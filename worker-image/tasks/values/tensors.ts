@@ -19,10 +19,12 @@ import {
   binaryValueAsJson,
   describeForeignArray,
   isRawBytes,
+  ownBufferOf,
   tensorOf,
 } from '#core/celery/values/tensor-items.ts';
 import type { BinaryResult } from '#core/tasks/execution/outcome.ts';
 import { decodeValue } from './typed-value.ts';
+import type { StoredContent } from './value-request.ts';
 import { ValueUnavailable } from './value-unavailable.ts';
 
 const typesByName = new Map<string, TensorType>(
@@ -73,9 +75,9 @@ function containerKindOf(value: object, name: string): string {
 /**
  * Decodes an object of the value store for a task. Throws `ValueUnavailable` for types that JavaScript does not have.
  */
-export function decodeStoredValue(content: Uint8Array): unknown {
-  if (!isBinaryValue(content)) return decodeValue(storedValueAsJson(content));
-  const binary = decodeBinaryValue(content);
+export function decodeStoredValue(content: StoredContent): unknown {
+  if (!('tensors' in content || isBinaryValue(content))) return decodeValue(storedValueAsJson(content));
+  const binary = 'tensors' in content ? content : decodeBinaryValue(content);
   return decodeValue(binary.valueText, (object, decode) => {
     const tensor = tensorOf(object, binary);
     if (tensor === undefined) return undefined;
@@ -99,7 +101,7 @@ function valueOf(tensor: Tensor, placeholder: Placeholder): unknown {
     );
   if (!isRawBytes(placeholder)) return arrayOf(tensor);
   const { as } = placeholder;
-  const { buffer } = new Uint8Array(tensor.data);
+  const buffer = ownBufferOf(tensor.data);
   if (as === 'Buffer') return Buffer.from(buffer);
   if (as === 'ArrayBuffer') return buffer;
   if (as === 'DataView') return new DataView(buffer);

@@ -8,7 +8,7 @@ import { listReadLimits } from '#core/celery/values/streamed-arguments.ts';
 import { copyOf, isPlainObject } from './copy-value.ts';
 import { decodeStoredValue } from './tensors.ts';
 import { decodeValue } from './typed-value.ts';
-import type { RequestValues, ValueResponse, ValueRequest } from './value-request.ts';
+import type { RequestValues, StoredContent, ValueResponse, ValueRequest } from './value-request.ts';
 import { NoSuchField, ValueUnavailable } from './value-unavailable.ts';
 
 /** A reference in the arguments: a stored value, a slice of a stored list, or a range (`core/celery/values/list-parts.ts`). */
@@ -66,6 +66,14 @@ export class ValueReader {
     if (Array.isArray(input)) return this.#items(input, listReadLimits.aheadBytes);
     const value = await this.resolve(input);
     return isList(value) ? toAsyncIterator(value) : value;
+  }
+
+  /** The requests for the objects that `resolve` would fetch. An object may occur more than once. */
+  async *storedIn(input: unknown): AsyncGenerator<ValueRequest & { readonly kind: 'Stored' }> {
+    if (!this.#hasReference(input)) return;
+    if (!this.#isReference(input)) for (const each of Object.values(input as object)) yield* this.storedIn(each);
+    else if (input[rangeKey] === undefined) yield { kind: 'Stored', url: input[urlKey], bytes: input.bytes };
+    else for (const { entry } of await this.#partsOf(input)) yield* this.storedIn(entry);
   }
 
   /** Reads the parts in batches. An object that several parts of a batch refer to is fetched and decoded once. */
@@ -132,14 +140,14 @@ export class ValueReader {
       }
       // The objects arrive in the order of their first references.
       if (!ready.has(entry))
-        distributeItems((await contents.next()).value as Uint8Array, users.get(entry[urlKey]) ?? [], ready);
+        distributeItems((await contents.next()).value as StoredContent, users.get(entry[urlKey]) ?? [], ready);
       const items = ready.get(entry)?.reverse() ?? [];
       ready.delete(entry);
       while (items.length > 0) yield items.pop();
     }
   }
 
-  async *#contents(references: Reference[]): AsyncGenerator<Uint8Array> {
+  async *#contents(references: Reference[]): AsyncGenerator<StoredContent> {
     for (references.reverse(); references.length > 0;) {
       const responses = await Promise.all(
         takeFetchBatch(references).map(({ [urlKey]: url, bytes }) => this.#request({ kind: 'Stored', url, bytes })),
@@ -187,7 +195,7 @@ function takeFetchBatch(references: Reference[]): readonly Reference[] {
  * is copied.
  */
 function distributeItems(
-  content: Uint8Array,
+  content: StoredContent,
   references: readonly Reference[],
   ready: Map<Reference, unknown[]>,
 ): void {

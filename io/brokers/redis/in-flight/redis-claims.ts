@@ -34,6 +34,7 @@ export interface RedisClaimRequest {
   readonly most: number;
   readonly first: number;
   readonly atWork: number;
+  readonly isAhead?: boolean | undefined;
 }
 
 export interface ClaimResult {
