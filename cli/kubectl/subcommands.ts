@@ -241,8 +241,11 @@ const init: Subcommand = {
 
 const canStop: Subcommand = {
   usage: 'can-stop [workload]',
-  summary: 'fail unless ready pools run the same Celery workers as deployment/NAME, and serve all their queues',
-  options: [['--pool <name...>', 'a pool that replaces the workers; may be repeated']],
+  summary: 'fail unless ready pools run every process of deployment/NAME, and serve all its queues',
+  options: [
+    ['--pool <name...>', 'a pool that replaces the workers; may be repeated'],
+    ['--accept <name...>', 'a process that may end, by its name in the answer; may be repeated'],
+  ],
   load: async () => (await import('./init/from/can-stop.ts')).checkCanStop,
 };
 

@@ -1,7 +1,7 @@
 """Prints which queues the workers of a Celery app consume, for `kubectl arpeggio init --from` and `can-stop`.
 
-It runs beside a user's own worker, and asks as `celery inspect active_queues` does. The request is JSON on stdin.
-If it has a `program`, that runs instead, with the worker's variables.
+It runs with the user, folder and variables of a user's own worker, and asks as `celery inspect active_queues` does. The
+request is JSON on stdin. If it has a `program`, that runs instead.
 """
 
 from __future__ import annotations
@@ -12,6 +12,8 @@ import os
 import re
 import signal
 import sys
+from importlib.util import find_spec
+from pathlib import Path
 from typing import TYPE_CHECKING, Any
 from unittest.mock import patch
 
@@ -77,39 +79,71 @@ def ask(app: Celery) -> dict[str, Any]:
 def ask_app(name: str) -> dict[str, Any]:
     from celery.app.utils import find_app
 
-    app = find_app(name)
+    with patch('celery.worker.WorkController.__init__', side_effect=SystemExit('the app starts a worker on import')):
+        app = find_app(name)
     configured = [queue_fields(queue.as_dict(recurse=True)) for queue in app.amqp.queues.consume_from.values()]
-    return {**ask(app), 'app': name, 'configured': configured}
+    urls = {'broker': app.conf.broker_url, 'results': app.conf.result_backend or ''}
+    urls = {key: url for key, url in urls.items() if isinstance(url, str)}
+    return {**ask(app), 'app': name, 'configured': configured, 'urls': urls}
 
 
-def ask_broker(url: str, prefix: str, hostname: str) -> dict[str, Any] | None:
-    """Asks a worker whose command names no app, and looks for that app in the packages of the worker's tasks."""
+def own_nodes(report: dict[str, Any], node: str) -> list[str]:
+    """`node` is the worker's name, or only its `@HOST`."""
+    return [each for each in report['workers'] if node in (each, '@' + each.partition('@')[2])]
+
+
+def ask_modules(names: list[str], node: str) -> dict[str, Any] | None:
+    """Asks through the first of these modules that has an app on whose broker the worker answers."""
+    for name in dict.fromkeys(each for each in names if each.split('.')[0] not in ('celery', '__main__')):
+        with contextlib.suppress(Exception, SystemExit):
+            report = ask_app(name)
+            if own_nodes(report, node):
+                return report
+    return None
+
+
+def modules_of(words: list[str]) -> list[str]:
+    """The modules in which the program with this command line may have its app. Importing them does not run it."""
+    target = next(word for word in words[1:] if not word.startswith('-'))
+    option = words[words.index(target) - 1]
+    spec = find_spec(target) if option == '-m' else None
+    path = Path(str(spec.origin) if spec else target)
+    source = target if option == '-c' else path.read_text()
+    is_importable = option != '-c' and (path.stem == '__init__' or '__main__' in source)
+    names = [target if spec else path.stem] if is_importable else []
+    for settings in re.findall(r'DJANGO_SETTINGS_MODULE\W+([\w.]+)', source):
+        names.append(os.environ.setdefault('DJANGO_SETTINGS_MODULE', settings))
+    names += re.findall(r'(?:^|;) *(?:from|import) +(\w[\w.]*)', source, re.MULTILINE)
+    return [each for name in names for each in (name, name.split('.')[0])]
+
+
+def ask_broker(url: str, prefix: str, node: str) -> dict[str, Any] | None:
+    """Asks a worker without its app, and looks for that app in the packages of the worker's tasks."""
     from celery import Celery
 
     with patch.dict(os.environ, CELERY_BROKER_URL=url):  # This variable wins over any setting.
         client = Celery(set_as_current=False)
         client.conf.broker_transport_options = {'global_keyprefix': prefix}
         report = ask(client)
-        nodes = [node for node in report['workers'] if node.endswith('@' + hostname)][:1]
+        nodes = own_nodes(report, node)[:1]
         if not nodes:
             return None
         settings = (client.control.inspect(nodes, timeout=5).conf() or {}).get(nodes[0], {})
-    for package in sorted({module.split('.')[0] for module in settings.get('include', [])} - {'celery', '__main__'}):
-        with contextlib.suppress(Exception, SystemExit):
-            own = ask_app(package)
-            if nodes[0] in own['workers']:
-                return own
-    return report
+    packages = sorted(module.split('.')[0] for module in settings.get('include', []))
+    return ask_modules(packages, node) or {**report, 'urls': {'broker': url}}
 
 
 def describe(request: dict[str, Any]) -> dict[str, Any]:
-    if 'app' in request:
+    if 'app' in request and request['isExact']:
         return ask_app(request['app'])
+    report = None
+    with contextlib.suppress(Exception):  # A title may hide the program.
+        report = ask_modules([request['app']] if 'app' in request else modules_of(request['words']), request['node'])
     for each in request['brokers']:
-        report = ask_broker(each['broker'], each['keyPrefix'], request['hostname'])
-        if report is not None:
-            return report
-    raise SystemExit('its command names no Celery app, and it answers on no broker of its variables or the connection')
+        report = report or ask_broker(each['broker'], each['keyPrefix'], request['node'])
+    if not report:
+        raise SystemExit('its app could not be loaded, and it answers on no broker of its variables or the connection')
+    return report
 
 
 def main() -> None:
@@ -120,7 +154,6 @@ def main() -> None:
     os.environ.update(request['variables'])
     if 'program' in request:
         os.execv(sys.executable, [sys.executable, '-B', '-c', *request['program']])
-    sys.path[1:1] = filter(None, os.environ.get('PYTHONPATH', '').split(':'))
     out = os.fdopen(os.dup(1), 'w')  # The app may redirect its output.
     print('\n' + request['mark'] + json.dumps(describe(request)), file=out, flush=True)
     os._exit(0)  # Threads of the app would keep this process alive.

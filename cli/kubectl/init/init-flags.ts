@@ -11,7 +11,7 @@ export const initFlags = [
     '--follow',
     "with --from, write a pool that runs the workload's own pod and command, and follows the chart's upgrades",
   ],
-  ['--worker <name...>', 'with --from FILE, convert this workload, also without a sign of Celery; may be repeated'],
+  ['--worker <name...>', 'with --from FILE, convert this workload, also if a script hides Celery; may be repeated'],
   ['--no-inspect', 'with --from, start no pod and run nothing in the old one, to ask the app for its settings'],
   [
     '--app <name>',

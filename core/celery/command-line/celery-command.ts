@@ -103,21 +103,11 @@ function optionOf(option: string, value: string): readonly (readonly [string, st
   return value === '' ? [] : [[option, value]];
 }
 
-/**
- * By convention, a script passes variables such as SHOP_CELERY_QUEUES to Celery. A pool must know the queues and the
- * beat before it can run that script.
- */
-const scriptVariables = {
-  '--queues': /CELERY_+(WORKER_QUEUES?|QUEUES)$/,
-  '--beat': /CELERY_+WORKER_(BEAT_ENABLED|(ENABLE|WITH)_BEAT)$/,
-};
-
+/** By convention, a script starts a beat if a variable such as CELERY_WORKER_BEAT_ENABLED says so. */
 function hiddenOptionsOf(variables: Variables): readonly (readonly [string, string])[] {
-  return Object.entries(scriptVariables).flatMap(([option, shape]) =>
-    [...variables.keys()]
-      .filter((name) => shape.test(name))
-      .flatMap((name) => optionOf(option, printableValueOf(name, variables) ?? '')),
-  );
+  return [...variables.keys()]
+    .filter((name) => /CELERY_+WORKER_(BEAT_ENABLED|(ENABLE|WITH)_BEAT)$/.test(name))
+    .flatMap((name) => optionOf('--beat', printableValueOf(name, variables) ?? ''));
 }
 
 function readCommand(words: readonly string[]): Omit<CeleryCommand, 'others'> {

@@ -78,7 +78,7 @@ test('a worker whose command names no app tells its queues, its concurrency and 
     const request = {
       pid: worker.pid,
       variables: {},
-      hostname: 'localhost',
+      node: '@localhost',
       brokers: [{ broker, keyPrefix }],
       mark: '',
     };

@@ -7,7 +7,10 @@ test.each([
   ['migrate && exec celery -A shop worker --purge', undefined],
   ['PYTHONPATH=/src:$PYTHONPATH celery -A shop worker', undefined],
   ['python -u -m celery -A shop worker -E', undefined],
-  ['sudo -E -u app celery -A shop worker', undefined],
+  ['sudo -u app -E --preserve-env=PYTHONPATH celery -A shop worker', undefined],
+  ['sudo -E -u app celery -A shop worker', 'sudo clears the environment'],
+  ['sudo --preserve-env celery -A shop worker', 'sudo clears the environment'],
+  ['sudo --preserve-env=PYTHONPATH -u app celery -A shop worker -E', 'sudo clears the environment'],
   ['sudo chown app /data; celery -A shop worker', undefined],
   ['export PYTHONPATH=/src; celery -A shop worker', 'overwrites PYTHONPATH'],
   ['python -I -m celery -A shop worker', 'ignores PYTHONPATH'],
@@ -15,7 +18,7 @@ test.each([
   ['sudo -u app celery -A shop worker', 'clears the environment'],
   ['celery -A shop worker --detach; sleep infinity', '--detach'],
   ['celery -A shop multi start 2; sleep infinity', 'celery multi'],
-  ['celery -A shop beat & celery -A shop worker', 'also starts a beat'],
+  ['celery -A shop beat & celery -A shop worker', undefined],
 ])(
   '`kubectl arpeggio init --follow` writes celery.app only for a command that rules out attaching: %s',
   async (script, why) => {
@@ -50,6 +53,12 @@ test.each([
     expect(whyNotAttachable(processes.workers[0]!, processes)).toEqual(why && expect.stringContaining(why));
   },
 );
+
+test('a running worker shows that its start script uses sudo', () => {
+  const worker = 'python -m celery -A shop worker';
+  const processes = foundIn(['/start'], containerWith([[`sudo -E -u app ${worker}`], [worker, podVariables]]));
+  expect(whyNotAttachable(processes.workers[0]!, processes)).toContain('--preserve-env=PYTHONPATH');
+});
 
 test("a running worker without the container's variables shows that its start script clears the environment", () => {
   const processes = foundIn(['/start'], containerWith([['python -m celery -A shop worker', 'PATH=/bin']]));

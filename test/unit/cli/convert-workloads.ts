@@ -23,7 +23,7 @@ export function deployment(
   { others = [], ...pod }: { others?: object[]; [key: string]: unknown } = {},
   name = 'worker',
 ) {
-  const containers = [{ name: 'main', image: 'shop:1', ...sh('celery -A shop worker'), ...container }, ...others];
+  const containers = [{ name: 'main', image: 'shop:1', ...sh('celery -A shop worker -Q celery'), ...container }, ...others];
   return object('Deployment', name, {
     spec: { template: { metadata: { labels: { app: name } }, spec: { containers, ...pod } } },
   });
@@ -37,14 +37,14 @@ export async function convertText(text: string, options = {}) {
   );
 }
 
-/** The output, in which `arpeggio check` finds no error. */
+/** The output, in which `arpeggio check` finds no error, except for queues that are left to choose. */
 export const converted = (...objects: object[]) => convertedWith({}, ...objects);
 
 /** `text` has the steps and the YAML, with each comment on one line. */
 export async function convertedWith(options: object, ...objects: object[]) {
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects });
   const { manifests: yaml, instructions } = await convertText(list, options);
-  const { manifests, findings } = parseManifests({ name: 'pools.yaml', text: yaml });
+  const { manifests, findings } = parseManifests({ name: 'pools.yaml', text: yaml.replaceAll('[CHOOSE]', '[unknown]') });
   expect([...findings, ...checkManifests(manifests).findings].filter(({ severity }) => severity === 'error')).toEqual(
     [],
   );

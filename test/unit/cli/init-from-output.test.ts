@@ -33,7 +33,7 @@ test.each([
   "if both BROKER_URL and CELERY_BROKER_URL are set, `kubectl arpeggio init --from` picks one by the worker's command (`%s` gets redis://%s)",
   async (script, host) => {
     const env = envOf({ BROKER_URL: 'redis://new', CELERY_BROKER_URL: 'redis://old' });
-    expect((await converted(deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
+    expect((await convertedWith({ worker: ['worker'] }, deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
   },
 );
 
@@ -70,7 +70,7 @@ test('a WorkerPool that `kubectl arpeggio init` converts from a Deployment gets 
 test("`kubectl arpeggio init --follow` keeps a chart's start script, needs no decision, and mentions migrations once", async () => {
   const env = envOf({ CELERY_WORKER_AUTOSCALE: '1,4', CELERY_BROKER_URL: 'redis://redis' });
   const { specs, yaml, instructions } = await convertedWith(
-    { follow: true },
+    { follow: true, worker: ['worker', 'video'] },
     deployment({ ...sh('cd /src && ./migrate && A=1 celery -A shop worker -Q mail -l info'), env }),
     deployment({ ...sh('/start-worker -Q video -P gevent'), env }, {}, 'video'),
   );
@@ -88,18 +88,6 @@ test("`kubectl arpeggio init --follow` keeps a chart's start script, needs no de
   expect(instructions.match(/migrations/g)).toHaveLength(1);
 });
 
-test.each([
-  [[], 0],
-  [[deployment({}, {}, 'other')], 1],
-])(
-  '`kubectl arpeggio init --follow` asks for the queues that a script hides only if another worker could lose tasks to the pool (case %#)',
-  async (others, count) => {
-    const { yaml, text } = await convertedWith({ follow: true }, deployment(sh('/start-celery-worker')), ...others);
-    expect(choices(yaml)).toBe(count);
-    expect(text).toContain('queues is a guess');
-  },
-);
-
 test('the migration instructions give a pool that scales to zero a pod for as long as `can-stop` needs one', async () => {
   const scaler = object('ScaledObject', 'size', { spec: { scaleTargetRef: { name: 'worker' } } });
   expect((await convertedWith({ follow: true }, deployment(), scaler)).instructions).toMatch(
@@ -109,7 +97,7 @@ test('the migration instructions give a pool that scales to zero a pod for as lo
 
 test('`kubectl arpeggio init --follow --app` writes a short WorkerPool that refers to the existing Deployment instead of copying its pod settings', async () => {
   const container = {
-    ...sh('cd /src && A=1 exec celery -A shop worker -l info -Ofair --max-tasks-per-child 9 --prefetch-multiplier 2'),
+    ...sh('cd /src && A=1 exec celery -A shop worker -Q celery -l info -Ofair --max-tasks-per-child 9 --prefetch-multiplier 2'),
     env: envOf({ PASSWORD: 'hunter2', CELERY_WORKER_AUTOSCALE: '1,4' }),
     resources: { limits: { memory: '1Gi' } },
   };
@@ -138,11 +126,23 @@ test('`kubectl arpeggio init --follow --app` writes a short WorkerPool that refe
   expect(instructions).not.toMatch(/scale deployment\/clock|credentials/);
 });
 
-test("`kubectl arpeggio init --follow` gives the beat of a worker's pod a pool of its own, which starts when the old worker has stopped", async () => {
-  const { text, specs } = await convertedWith({ follow: true }, deployment(sh('celery -A shop worker -B')));
+test.each(['celery -A shop worker -Q a -B', 'celery -A shop beat -S redbeat.RedBeatScheduler & celery -A shop worker -Q a'])(
+  "`kubectl arpeggio init --follow` gives the pool the beat of its worker's container, and states the gap: %s",
+  async (script) => {
+    const { text, specs, pool } = await convertedWith({ follow: true }, deployment(sh(script)));
+    expect(specs).toHaveLength(2);
+    expect(pool).toHaveProperty('celery.beat', {});
+    expect(pool).not.toHaveProperty('celery.app');
+    expect(text).toMatch(/=Standby.*can-stop.*worker --replicas=0.*this gap.*condition=BeatSending/);
+    expect(text).not.toContain('--accept');
+  },
+);
+
+test('`kubectl arpeggio init --follow` gives the beat of another container a pool of its own, which starts when the old pod has stopped', async () => {
+  const others = [{ name: 'clock', image: 'shop:1', ...sh('celery -A shop beat') }];
+  const { text, specs } = await convertedWith({ follow: true }, deployment({}, { others }));
   expect(specs).toMatchObject([{}, { replicas: 1 }, { replicas: 0, celery: { app: 'shop' } }]);
-  expect(specs[1]).not.toHaveProperty('celery.app');
-  expect(text).toMatch(/worker --replicas=0.*uncomment beat.*workerpool worker-pool-clock [^]*beat: \{\}/);
+  expect(text).toMatch(/--accept beat.*worker --replicas=0.*uncomment beat.*workerpool worker-pool-clock [^]*beat: \{\}/);
 });
 
 test.each<[RegExp, object]>([
@@ -169,21 +169,6 @@ test.each([
   },
 );
 
-test('`kubectl arpeggio init --from` converts a workload with no sign of Celery to a WorkerPool only if the user names it', async () => {
-  const env = envOf({ CELERY_BROKER_URL: 'redis://redis' });
-  const workloads = [
-    deployment({ ...image, image: 'calls:1', env }, {}, 'calls-worker'),
-    deployment({ ...image, image: 'speech:1', env }, {}, 'celery-transcriber'),
-    deployment({ ...image, image: 'mail:1' }, {}, 'mail-worker'),
-  ];
-  const { yaml, instructions } = await converted(...workloads);
-  expect(yaml.match(/(?<=^ {2}image: ).*/gm)).toEqual(['"calls:1"']);
-  expect(yaml).toContain('CHOOSE: deployment/celery-transcriber may run a Celery worker');
-  expect(instructions).not.toContain('scale deployment/mail-worker');
-  const named = await convertedWith({ worker: ['mail-worker', 'deployment/celery-transcriber'] }, ...workloads);
-  expect(named.yaml.match(/(?<=^ {2}image: ).*/gm)).toEqual(['"speech:1"', '"mail:1"']);
-});
-
 test("`kubectl arpeggio init --from` offers to move Celery beat into the WorkerPool whose image and environment variables match the old beat Deployment's", async () => {
   const part = (name: string, words: string, tag: string, database: string) =>
     deployment({ ...sh(`celery -A shop ${words}`), image: tag, env: envOf({ DATABASE: database }) }, {}, name);
@@ -197,21 +182,6 @@ test("`kubectl arpeggio init --from` offers to move Celery beat into the WorkerP
   expect(instructions).toMatch(/BeatSending .* workerpool billing-pool\n/);
   expect(instructions).toContain('Keep the beat of deployment/other-clock');
 });
-
-test.each([
-  { type: 'rabbitmq', metadata: { queueName: 'calls' } },
-  { type: 'redis', metadata: { listName: 'calls\u0006\u00163' } },
-])(
-  "`kubectl arpeggio init --from` takes the queue from KEDA's $type trigger if the worker's command names no queue",
-  async (trigger) => {
-    const scaler = object('ScaledObject', 'size', {
-      spec: { scaleTargetRef: { name: 'worker' }, triggers: [trigger] },
-    });
-    const { pool, text } = await converted(deployment(), scaler);
-    expect(pool['queues']).toEqual(['calls']);
-    expect(text).toMatch(/1\. If deployment\/worker has no pod.*paused-replicas=1 .*kubectl exec/);
-  },
-);
 
 test.each([
   [
@@ -250,7 +220,8 @@ test.each([
 ])(
   'the migration script of `kubectl arpeggio init --from` creates the connection Secret only if it could read the broker URLs: %s',
   async (exec, failures) => {
-    const [command] = /^ {4}\([^]*?^ +\)$/m.exec((await converted(deployment())).instructions)!;
+    const env = envOf({ CELERY_BROKER_URL: 'redis://$(HOST)', CELERY_RESULT_BACKEND: 'redis://$(HOST)' });
+    const [command] = /^ {4}\([^]*?^ +\)$/m.exec((await converted(deployment({ env }))).instructions)!;
     const kubectl = `kubectl() { if [ $1 = exec ]; then ${exec}; else echo "$@"; fi; }`;
     const { status, stdout } = spawnSync('bash', ['-c', `${kubectl}\n${command}`], { encoding: 'utf8' });
     expect([status, stdout.includes('--from-literal=broker=redis://redis ')]).toEqual([failures, failures === 0]);
@@ -270,7 +241,7 @@ test.each<[string, object, object[], string]>([
     [],
     'deployment/clock cannot be scaled to zero',
   ],
-  ['that a script starts', sh('/start-worker -B -Q mail'), [], 'Remove --beat from deployment/clock'],
+  ['with --beat', sh('celery -A shop worker -B -Q mail'), [], 'Remove --beat from deployment/clock'],
 ])(
   '`kubectl arpeggio init --from` does not advise stopping a beat Deployment that also runs a worker %s',
   async (_where, beat, others, says) => {

@@ -1,54 +1,42 @@
 import { expect, test } from 'vitest';
+import { objectName } from '#core/resources/scalar-schemas.ts';
 import { converted, convertedWith, deployment, envOf, sh } from './convert-workloads.ts';
 
-const env = envOf({ CELERY_APP: 'shop' });
-const followed = (yaml: string) => yaml.match(/(?<=workloadRef: \{ name: )[\w-]+/g);
+test('`kubectl arpeggio init --from` converts a workload whose script hides Celery only if the user names it', async () => {
+  const workloads = [deployment(), deployment(sh('/start-celery-worker'), {}, 'jobs')];
+  const { yaml, instructions } = await convertedWith({ follow: true }, ...workloads);
+  expect(yaml).not.toContain('jobs');
+  expect(instructions).toMatch(/No Celery worker shows in deployment\/jobs.*--worker/);
+  const named = await convertedWith({ follow: true, worker: ['jobs'] }, ...workloads);
+  expect(named.pool['workloadRef']).toEqual({ name: 'jobs' });
+});
 
 test.each([
-  ['/bin/worker-with-exporter', ['main', 'jobs']],
-  ['/bin/celery_and_flower.sh', ['main', 'jobs']],
-  ['/bin/celery-exporter', ['main']],
-  ['/bin/worker-exporter', ['main']],
-])(
-  "`kubectl arpeggio init --from` tells a worker from a metrics exporter by the name of the Deployment's start script: %s",
-  async (script, names) => {
-    const other = deployment({ command: [script], args: [], image: 'shop:2', env }, {}, 'jobs');
-    const { yaml } = await convertedWith({ follow: true }, deployment({}, {}, 'main'), other);
-    expect(followed(yaml)).toEqual(names);
-  },
-);
-
-test.each([
-  ['python manage.py listen', [], false],
-  ['/start-worker', [], true],
-  ['/start', envOf({ ROLE: 'worker' }), true],
-])(
-  '`kubectl arpeggio init --from` decides whether a Deployment is a worker by its command or ROLE variable, not by its name: %s',
-  async (script, own, isWorker) => {
-    const other = deployment({ ...sh(script), env: own }, {}, 'worker-events');
-    const { yaml, instructions } = await convertedWith({ follow: true }, deployment(), other);
-    expect(followed(yaml)?.includes('worker-events')).toBe(isWorker);
-    expect(instructions.includes('scale deployment/worker-events')).toBe(isWorker);
-  },
-);
+  'celery -A shop worker',
+  'celery -A shop worker -Q mail,$MORE',
+  'airflow celery worker',
+  '/start-celery-worker',
+])('`kubectl arpeggio init --from` writes a pool that cannot be applied if it does not know the queues of: %s', async (script) => {
+  const worker = deployment({ ...sh(script), env: envOf({ SHOP_CELERY_QUEUES: 'mail' }) });
+  const { text, specs } = await convertedWith({ follow: true, worker: ['worker'] }, worker);
+  expect(specs).toHaveLength(1);
+  expect(text).toMatch(/CHOOSE: the worker's queues are not known.*--from deployment\/worker.*\n *queues: \[CHOOSE\]/);
+  expect(objectName().safeParse('CHOOSE').success).toBe(false);
+  const given = await convertedWith({ follow: true, worker: ['worker'], queue: ['video'] }, worker);
+  expect(given.pool['queues']).toEqual(['video']);
+});
 
 test.each([
   ['True', true],
   ['False', false],
 ])(
-  'if a script starts the worker, `kubectl arpeggio init --from` reads its queues and beat setting from environment variables (beat enabled: %s)',
+  'if a script starts the worker, `kubectl arpeggio init --from` reads its beat setting from a variable (beat enabled: %s)',
   async (value, hasBeat) => {
-    const own = envOf({ CELERY_APP: 'shop', CELERY_WORKER_QUEUE: 'mail,video', CELERY_WORKER_BEAT_ENABLED: value });
-    const { pool, text } = await convertedWith({ follow: true }, deployment({ ...sh('/start-worker'), env: own }));
-    expect(pool['queues']).toEqual(['mail', 'video']);
-    expect(text.includes('Uncomment beat')).toBe(hasBeat);
+    const worker = deployment({ ...sh('/start-worker'), env: envOf({ CELERY_WORKER_BEAT_ENABLED: value }) });
+    const { pool } = await convertedWith({ follow: true, worker: ['worker'] }, worker);
+    expect(Object.hasOwn(pool['celery'] as object, 'beat')).toBe(hasBeat);
   },
 );
-
-test("when a manifest does not show a worker's setting, `kubectl arpeggio init --from` names the command that asks the running worker instead", async () => {
-  const { text } = await converted(deployment(sh('/start-celery')));
-  expect(text).toContain('With a running worker, --from deployment/worker asks it instead.');
-});
 
 test.each([
   ['mail@%h', '/tmp/shop_mail_alive', false],

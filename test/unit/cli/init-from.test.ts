@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import { fieldsOf } from '#cli/manifest/manifest.ts';
-import { converted, convertText, deployment, envOf, object, sh } from './convert-workloads.ts';
+import { converted, convertedWith, convertText, deployment, envOf, object, sh } from './convert-workloads.ts';
+
+const named = { worker: ['worker'] };
 
 test.each<[string, object]>([
   [
@@ -9,7 +11,7 @@ test.each<[string, object]>([
   ],
   [
     'celery worker -A shop \\\n -l info -Ofair -E > /tmp/log 2>&1',
-    { queues: ['default'], celery: { args: ['--loglevel=info', '-O', 'fair', '-E'] } },
+    { queues: ['unknown'], celery: { args: ['--loglevel=info', '-O', 'fair', '-E'] } },
   ],
   [
     'celery -A worker worker --autoscale=8,2 --prefetch-multiplier 3',
@@ -40,7 +42,7 @@ test.each<[string, object]>([
     '/v/bin/celery -A shop --config conf worker',
     { celery: { command: ['/v/bin/python'] }, env: envOf({ CELERY_CONFIG_MODULE: 'conf' }) },
   ],
-  ['celery -A shop worker -Q "a,own-${HOSTNAME##*-},$(pick x,y z),b"', { queues: ['a', 'b'] }],
+  ['celery -A shop worker -Q "a,own-${HOSTNAME##*-},$(pick x,y z),b"', { queues: ['unknown'] }],
   ['python3 -m celery -A shop worker', { celery: { command: ['python3'] } }],
   ['exec airflow celery worker -q etl', { queues: ['etl'] }],
   ['airflow celery worker -a 6,1', { concurrency: 6 }],
@@ -52,7 +54,7 @@ test.each<[string, object]>([
   async (script, fields) => {
     const data = { APP: 'shop', QUEUES: 'x,y', EXTRA: '-P threads', CELERY_BROKER_URL: 'redis://redis' };
     const worker = deployment({ ...sh(script), envFrom: [{ configMapRef: { name: 'env' } }] });
-    expect((await converted(worker, object('ConfigMap', 'env', { data }))).pool).toMatchObject(fields);
+    expect((await convertedWith(named, worker, object('ConfigMap', 'env', { data }))).pool).toMatchObject(fields);
   },
 );
 
@@ -125,15 +127,10 @@ test.each<[RegExp, object, Record<string, unknown>?]>([
   [/start-celery may hide options of the worker, or start a beat/, sh('/start-celery')],
   [/found no variable SLOTS/, sh('celery -A shop worker -c ${SLOTS:-6}')],
   [/celery.pool is not carried over/, sh('celery -A shop worker -P custom')],
-  [
-    /the container site.*cannot be scaled to zero/,
-    {},
-    { others: [{ name: 'site', image: 'shop:1', ports: [{ containerPort: 80 }] }] },
-  ],
 ])(
   "`kubectl arpeggio init --from` writes a comment about a worker setting that needs the user's attention: %s",
   async (says, container, pod) => {
-    expect((await converted(deployment(container, pod))).text).toMatch(says);
+    expect((await convertedWith(named, deployment(container, pod))).text).toMatch(says);
   },
 );
 
@@ -226,8 +223,8 @@ test.each([
 test('`kubectl arpeggio init --from` lets workers with an unknown broker share a connection Secret only if they run the same app', async () => {
   const { specs, text } = await converted(
     deployment(),
-    deployment(sh('celery -A shop.heavy worker'), {}, 'heavy'),
-    deployment(sh('celery -A blog worker'), {}, 'blog'),
+    deployment(sh('celery -A shop.heavy worker -Q celery'), {}, 'heavy'),
+    deployment(sh('celery -A blog worker -Q celery'), {}, 'blog'),
   );
   expect(specs.slice(1)).toMatchObject([
     { connection: 'arpeggio-2' },
@@ -235,7 +232,7 @@ test('`kubectl arpeggio init --from` lets workers with an unknown broker share a
     { queues: ['default'] },
     { queues: ['default-2'] },
   ]);
-  expect(text).toMatch(/URLs of deployment\/blog.*find_app\("blog"\).*generic arpeggio-2 /);
+  expect(text).toMatch(/URLs of deployment\/blog.*generic arpeggio-2 .*broker=CHOOSE/);
 });
 
 test("`kubectl arpeggio init --from` does not advise waiting for the old worker's pods by label if another workload has the same labels", async () => {
@@ -270,8 +267,8 @@ test('`kubectl arpeggio init --from` lets workers share a TaskQueue only on the 
 });
 
 test.each<[RegExp, unknown, object?]>([
-  [/has no Celery worker \(workloads: none\)/, ''],
-  [/has no Celery worker \(workloads: deployment\/celery\)/, deployment(sh('celery -A shop flower'), {}, 'celery')],
+  [/shows no Celery worker \(workloads: none\)/, ''],
+  [/shows no Celery worker \(workloads: deployment\/celery\)/, deployment(sh('celery -A shop flower'), {}, 'celery')],
   [/app.yaml:\d+:\d+: .*rendered manifests/, 'kind: [Deployment'],
   [/deployment\/worker is malformed: spec.template.spec.containers\[0\].env/, deployment({ env: 'A=1' })],
   [/name of an existing Deployment/, deployment(), { name: 'worker' }],
@@ -292,23 +289,10 @@ test.each([
   expect([yaml.includes(path), text.includes("logs to the container's output")]).toEqual([isKept, !isKept]);
 });
 
-test("`kubectl arpeggio init --from` keeps Airflow's default queue for an Airflow worker", async () => {
-  const { specs, pool } = await converted(deployment(sh('airflow celery worker')));
-  expect([specs[0], pool['queues']]).toEqual([{ queueName: 'default' }, ['default']]);
+test('`kubectl arpeggio init --from` marks an uncertain setting with a CHOOSE comment', async () => {
+  const env = envOf({ CELERY_BROKER_URL: 'redis://redis', CACHE: '$(CELERY_BROKER_URL)' });
+  expect((await converted(deployment({ env }))).text).toContain('CHOOSE: CACHE refers to such a variable');
 });
-
-test.each([
-  ['--with-beat seems to start a beat', sh('/start-celery --with-beat')],
-  [
-    'CACHE refers to such a variable',
-    { env: envOf({ CELERY_BROKER_URL: 'redis://redis', CACHE: '$(CELERY_BROKER_URL)' }) },
-  ],
-])(
-  '`kubectl arpeggio init --from` marks an uncertain setting with a CHOOSE comment: %s',
-  async (comment, container) => {
-    expect((await converted(deployment(container))).text).toContain(`CHOOSE: ${comment}`);
-  },
-);
 
 test.each([
   [['/start-celery-worker'], true],
@@ -318,7 +302,7 @@ test.each([
 ])(
   'the migration instructions of `kubectl arpeggio init --from` drain a worker first only if it may miss SIGTERM: command %j, drained: %s',
   async (command, drains) => {
-    const { text } = await converted(deployment({ command, args: [], env: envOf({ CELERY_APP: 'shop' }) }));
+    const { text } = await convertedWith(named, deployment({ command, args: [], env: envOf({ CELERY_APP: 'shop' }) }));
     expect(/condition=Ready.*can-stop.*cancel_consumer.*--replicas=0/.test(text)).toBe(drains);
   },
 );

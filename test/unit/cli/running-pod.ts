@@ -1,21 +1,22 @@
 // Builds what `kubectl exec` shows of a running container, and finds its workers.
 import { findWorkers } from '#cli/kubectl/init/from/find-workers.ts';
-import { parseProcessList } from '#cli/kubectl/init/from/running-workers.ts';
+import { parseProcessList } from '#cli/kubectl/init/from/process-list.ts';
 import { sourceObjectsOf } from '#cli/kubectl/init/from/workload.ts';
 
 /** The words and the variables of a process, with blanks between them, and the rest of its status. */
-export type ListedProcess = readonly [words: string, variables?: string, status?: { user?: number; parent?: number }];
+export type ListedProcess = readonly [words: string, variables?: string, status?: { user?: number; parent?: number; isWorker?: boolean }];
 
 export const podVariables = 'HOME=/home/app KUBERNETES_SERVICE_HOST=10.0.0.1';
 
-/** The first process has the id 1. */
+/** The first process has the id 1, and is the parent of the others. */
 export function containerWith(processes: readonly ListedProcess[], variables = podVariables) {
-  const records = processes.map(([words, own = '', { user = 7, parent = 0 } = {}], at) =>
+  const records = processes.map(([words, own = '', { user = 7, parent, isWorker } = {}], at) =>
     [
       `/proc/${at + 1}`,
       words.startsWith('[') ? words : words.replaceAll(' ', '\0'),
       own.replaceAll(' ', '\0'),
-      `PPid:\t${parent}\nUid:\t${user}\t${user}`,
+      `PPid:\t${parent ?? Math.min(at, 1)}\nUid:\t${user}\t${user}\nSigCgt:\t${isWorker ? '4207' : '0002'}`,
+      `${at + 1} (a) ${'0 '.repeat(19)}${at}`,
       '/src\n',
     ].join('\x02'),
   );

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { convertCommand } from '#cli/kubectl/init/from/convert-command.ts';
-import { whyBeatStops, whyNotServed, type Pools } from '#cli/kubectl/init/from/queue-coverage.ts';
+import { whyNotServed, type Pools } from '#cli/kubectl/init/from/queue-coverage.ts';
 import {
   concurrencyOfWorker,
   queuesOfWorker,
@@ -90,7 +90,7 @@ test.each<[string, QueueReport | undefined, string[] | undefined]>([
 
 test("when two running Celery workers have the same node name, each worker's queues are taken from its own command line", () => {
   const commands = ['a', 'b', 'c -n c@%h'].map((options) => [`python -m celery -A shop worker -Q ${options}`] as const);
-  const { workers } = found(['supervisord'], ...commands);
+  const { workers } = found(['supervisord'], ['s6-svscan'], ...commands);
   const own = withoutSharedAnswers(report({ 'celery@pod-1': queues('a', 'b'), 'c@pod-1': queues('c', 'd') }), workers);
   expect(workers.map((each) => queuesOfWorker(each, own)?.queues)).toEqual([
     queues('a'),
@@ -150,17 +150,3 @@ test.each<
     );
   },
 );
-
-test.each([
-  { is: 'no other pool', others: [], stops: true },
-  { is: 'another pool that only has workers', others: [{ celery: { app: 'shop' }, replicas: 1 }], stops: true },
-  { is: 'a pool that waits to run the beat', others: [{ celery: { app: 'shop' }, replicas: 0 }], stops: false },
-  { is: 'a pool that runs a beat', others: [{ celery: { app: 'shop', beat: {} } }], stops: false },
-])('`kubectl arpeggio can-stop` checks the beat that an attached worker reports, with $is', ({ others, stops }) => {
-  const whyStops = (worker: object) => {
-    const attached = { metadata: { name: 'jobs' }, spec: {}, status: { workload: { worker } } };
-    return whyBeatStops({ pools: [attached, ...others.map((spec) => ({ spec }))] } as unknown as Pools);
-  };
-  expect(whyStops({ hasBeat: true }) ?? '').toMatch(stops ? /runs Celery beat, and the pool jobs does not/ : /^$/);
-  expect(whyStops({})).toBeUndefined();
-});

@@ -11,6 +11,7 @@ interface Sides {
   /** The variables with which the pool's container starts, besides those of every pod. */
   readonly ofPool?: string;
   readonly spec?: object;
+  readonly accepted?: readonly string[];
 }
 
 const celery = 'python -m celery -A shop worker';
@@ -21,17 +22,20 @@ const worker = (variables = '', user = 7, words = celery): ListedProcess => [
   `${podVariables} ${variables}`,
   { user },
 ];
+const named = worker('', 7, `${celery} -n export@%h`);
 const program = worker('', 7, 'python manage.py runworker');
 
-function compare({ command = ['/start'], old = worker(), own = worker(), ofPool = '', spec }: Sides) {
+function compare({ command = ['/start'], old = worker(), own = worker(), ofPool = '', spec, accepted = [] }: Sides) {
   const [before] = found(command, old).workers;
   const pool = { spec: { celery: { app: 'shop.celery' }, ...spec } } as WorkerPool;
   const container = containerWith([own], `${podVariables} ${ofPool}`);
-  return differencesOf({ worker: before!, app: before!.command.options.get('--app') }, pool, ok(container));
+  return differencesOf({ worker: before!, app: before!.command.options.get('--app') }, pool, ok(container), accepted);
 }
 
 test.each<[string, Sides]>([
   ['they spell the app differently', { own: worker('', 7, celery.replace('shop', 'shop.celery:app')) }],
+  ['both have the same name', { old: named, own: named, spec: attached }],
+  ['the user accepts another name', { old: named, accepted: ['hostname'] }],
   ['only values differ', { old: worker('TOKEN=a'), own: worker('TOKEN=b') }],
   ['the pool asks for another user', { own: worker('', 8), spec: { runAsUser: 8 } }],
   ['the pool asks for another HOME', { own: worker('HOME=/tmp'), spec: { env: [{ name: 'HOME' }] } }],
@@ -53,6 +57,7 @@ test.each<[RegExp, Sides]>([
   [/runs as user 1000, and the old worker as 0/, { old: worker('', 0), own: worker('', 1_000) }],
   [/has another HOME/, { own: worker('HOME=/hunter2') }],
   [/runs the app blog, and the old worker shop/, { own: worker('', 7, celery.replace('shop', 'blog')) }],
+  [/the name celery@POD, and the old worker export@POD/, { old: named }],
   [/may run another app/, { old: program }],
   [/may lack variables of the start script/, { old: [titled, 'DB=hunter2'] }],
   [/no process like the old worker's/, { own: ['sh /start'], spec: attached }],
@@ -65,7 +70,7 @@ test.each<[RegExp, Sides]>([
 
 test('`kubectl arpeggio can-stop` does not approve a pool whose pod cannot be read', () => {
   const [old] = found(['/start'], worker()).workers;
-  expect(differencesOf({ worker: old!, app: 'shop' }, { spec: {} } as WorkerPool, fail('no pod'))).toEqual([
+  expect(differencesOf({ worker: old!, app: 'shop' }, { spec: {} } as WorkerPool, fail('no pod'), [])).toEqual([
     'was not compared: no pod',
   ]);
 });

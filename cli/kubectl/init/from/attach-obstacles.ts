@@ -1,26 +1,29 @@
 // Finds why the launcher could not attach to a worker that its container's own command starts.
 import type { FoundProcesses, Process } from './find-workers.ts';
+import { lineageOf, showsVariables } from './process-list.ts';
 
 /** What a command may show, in the manifest or as the running worker's command line. */
 const signs = [
   [/\bmulti +(re)?start\b/, 'celery multi starts the worker in the background'],
   [/\bpython[\d.]* +(-[a-zB]+ +)*-[a-zB]*[IES]/, 'Python ignores PYTHONPATH, through which a pool reaches the worker'],
+  [/\b(env +(-i?|--ignore-environment) |su +(-l?|--login) )[^;&|\n]*celery/, 'it clears the environment'],
   [
-    /\b(env +(-i?|--ignore-environment) |su +(-l?|--login) |sudo +(?!-E|--preserve-env))[^;&|\n]*celery/,
-    'it clears the environment',
+    /\bsudo +(?!(?=(-\S+ +(\w\S* +)?)*(-[a-zA-Z]*E|--preserve-env ))[^;&|\n]*--preserve-env=\S*PYTHONPATH)[^;&|\n]*celery/,
+    'sudo clears the environment unless it has both -E and --preserve-env=PYTHONPATH',
   ],
 ] as const;
 /** Tracers put a folder of their own before PYTHONPATH, and keep the rest. */
 const tracerFolder = /\/(bootstrap|auto_instrumentation)$/;
 
 /** Undefined if no obstacle is known. */
-export function whyNotAttachable(worker: Process, { workers, beats }: FoundProcesses): string | undefined {
+export function whyNotAttachable(worker: Process, { workers }: FoundProcesses): string | undefined {
   const { container, command, running } = worker;
-  const isBeside = (each: Process): boolean => each !== worker && each.container === container;
-  const text = [...container.command, ...container.args, ';', ...(running?.process?.words ?? [])].join(' ');
+  const started = running?.process === undefined ? [] : lineageOf(running.process, running.container.processes);
+  const text = [[...container.command, ...container.args], ...started.map(({ words }) => words)]
+    .map((words) => words.join(' '))
+    .join(' ; ');
   return [
-    workers.some(isBeside) && 'it starts several workers',
-    beats.some(isBeside) && 'it also starts a beat',
+    workers.some((each) => each !== worker && each.container === container) && 'it starts several workers',
     command.options.has('--detach') && 'it has --detach',
     ...signs.map(([sign, why]) => sign.test(text) && why),
     clearsEnvironment(worker) && 'it clears the environment',
@@ -31,7 +34,7 @@ export function whyNotAttachable(worker: Process, { workers, beats }: FoundProce
 
 function clearsEnvironment({ running }: Process): boolean {
   const names = Object.keys({ ...running?.process?.variables });
-  return names.length > 0 && !names.some((name) => name.startsWith('KUBERNETES_'));
+  return showsVariables(running?.process) && !names.some((name) => name.startsWith('KUBERNETES_'));
 }
 
 function overwritesPythonPath({ running }: Process, command: string): boolean {

@@ -1,7 +1,7 @@
-// The command `kubectl arpeggio can-stop`: fails unless ready pools serve every queue of a workload's workers, and
-// run the same worker.
+// The command `kubectl arpeggio can-stop`: fails unless ready pools serve every queue of a workload's workers, run the
+// same workers, and run the other processes of its pods.
 import { plainLine } from '#core/base/plain-text.ts';
-import { fail, type Result } from '#core/base/result.ts';
+import { fail, ok, type Result } from '#core/base/result.ts';
 import { workerSettingsOf } from '#core/celery/command-line/worker-settings.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -14,10 +14,11 @@ import { findObject } from '../../find-objects.ts';
 import type { CommandHandler, Invocation } from '../../invocation.ts';
 import { pluginExitCodes } from '../../plugin-exit-codes.ts';
 import { findWorkers, type Process } from './find-workers.ts';
-import { whyBeatStops, whyNotServed, type OldQueue, type Pools } from './queue-coverage.ts';
+import { lossesOf, type Loss } from './process-successors.ts';
+import { whyNotServed, type OldQueue, type Pools } from './queue-coverage.ts';
 import { readClusterSource, type ClusterSource } from './read-objects.ts';
-import { askForQueues, readPoolContainer, readRunningPods } from './running-containers.ts';
-import { queuesOfWorker, type QueueReport } from './running-workers.ts';
+import { askForQueues, readPoolPod, readRunningPods, type RunningPod } from './running-containers.ts';
+import { queuesOfWorker, withoutSharedAnswers, type QueueReport } from './running-workers.ts';
 import { differencesOf, type OldWorker } from './worker-differences.ts';
 import { titleOf } from './workload.ts';
 
@@ -28,6 +29,10 @@ interface Findings extends OldWorker {
   readonly warnings: readonly string[];
 }
 
+type PoolPod = Result<RunningPod, string>;
+
+const acceptedOf = ({ options }: Invocation) => (options['accept'] ?? []) as readonly string[];
+
 export const checkCanStop: CommandHandler = async (call) => {
   const [reference = '', ...others] = call.words;
   const names = call.options['pool'] as readonly string[] | undefined;
@@ -35,13 +40,27 @@ export const checkCanStop: CommandHandler = async (call) => {
     throw new Unusable('specify one workload and its pools: kubectl arpeggio can-stop deployment/worker --pool NAME');
   const source = await readClusterSource(call.cluster, reference);
   const pools = await readPools(call, names);
-  const old = await readOldWorkers(call, source, pools);
+  const reads = await Promise.all(
+    pools.pools.map(async (pool) => ({ pool, pod: await readPoolPod(call, pool.metadata.name) })),
+  );
+  const successors = { pools: pools.pools, pods: reads.flatMap(({ pod }) => (pod.ok ? [pod.value] : [])) };
+  const isAccepted = ({ name }: Loss): boolean => acceptedOf(call).includes(name);
+  const losses: Loss[] = [];
+  const old = (await readOldWorkers(call, source, pools)).flatMap(({ pod, findings }) => {
+    const workers = findings.map(({ worker }) => worker);
+    const left = workersWithoutPool(findings, pools);
+    losses.push(...left.map(lossOfWorker), ...(pod ? lossesOf(pod, workers, successors, source.objects) : []));
+    return findings.filter((each) => !(left.includes(each) && isAccepted(lossOfWorker(each))));
+  });
   const queues = old.flatMap((each) => each.queues);
   const problems = [
     ...old.flatMap(({ unknown }) => unknown),
     ...queues.map((queue) => whyNotServed(queue, pools)),
-    whyBeatStops(pools),
-    ...(await compareWorkers(call, old, pools)),
+    ...losses.flatMap((loss) => (isAccepted(loss) ? [] : `${loss.text}. If it may end, give --accept ${loss.name}`)),
+    ...reads.flatMap(({ pool, pod }) => {
+      const replaced = old.filter((each) => poolsServing(each.queues, pools).includes(pool));
+      return compareWorkers(replaced, pool, pod, acceptedOf(call));
+    }),
   ].filter((each) => each !== undefined);
   const title = titleOf(source.workload);
   const reported = pools.pools
@@ -72,20 +91,27 @@ async function readPools(call: Invocation, names: readonly string[]): Promise<Po
   return { namespace, pools, queues, brokers };
 }
 
-/** The app is loaded once for each container of the template, because all of its workers answer. */
-async function readOldWorkers(call: Invocation, source: ClusterSource, all: Pools): Promise<readonly Findings[]> {
-  const python = all.pools[0]?.spec.celery?.command;
-  const reports = new Map<string, Result<QueueReport, string>>();
-  const findings: Findings[] = [];
-  for (const { containers, failure = '' } of await readRunningPods(call, source.workload, Infinity))
-    for (const worker of findWorkers({ ...source, running: containers }, true).workers) {
-      const { app } = workerSettingsOf(worker.command);
-      const key = JSON.stringify([worker.container.name, app]);
-      if (worker.running !== undefined && !reports.has(key))
-        reports.set(key, await askForQueues(call, worker, { app, python }, [...all.brokers.values()]));
-      findings.push(findingsOf(worker, reports.get(key) ?? fail(failure)));
+/** The app is loaded once for each worker of the template, because the workers of all pods answer. */
+async function readOldWorkers(call: Invocation, source: ClusterSource, all: Pools) {
+  const pods = await readRunningPods(call, source.workload, Infinity);
+  const reports: Result<QueueReport, string>[] = [];
+  const read: { pod: RunningPod | undefined; findings: Findings[] }[] = [];
+  // An answer that an unwanted worker shares with another has the queues of both.
+  const dropsWorker = acceptedOf(call).some((name) => name.startsWith('worker'));
+  const ask = async (worker: Process, at: number) =>
+    (reports[at] ??= await askForQueues(call, worker, workerSettingsOf(worker.command).app, [...all.brokers.values()]));
+  for (const pod of pods.ok ? pods.value : [undefined]) {
+    const { workers } = findWorkers({ ...source, running: pod?.containers }, true);
+    const findings: Findings[] = [];
+    for (const [at, worker] of workers.entries()) {
+      const failure = pods.ok ? pod?.unread.get(worker.container.name) : pods.error;
+      const asked = failure ? fail(failure) : await ask(worker, at);
+      const own = asked.ok && dropsWorker ? ok(withoutSharedAnswers(asked.value, workers)) : asked;
+      findings.push(findingsOf(worker, own));
     }
-  return findings;
+    read.push({ pod, findings });
+  }
+  return read;
 }
 
 function findingsOf(worker: Process, asked: Result<QueueReport, string>): Findings {
@@ -107,17 +133,39 @@ function findingsOf(worker: Process, asked: Result<QueueReport, string>): Findin
   };
 }
 
-/** Each pool must be like one of the old workers whose queues it serves. */
-async function compareWorkers(call: Invocation, old: readonly Findings[], all: Pools): Promise<readonly string[]> {
-  const problems = all.pools.map(async (pool) => {
-    const own = { ...all, pools: [pool] };
-    const replaced = old.filter(({ queues }) => queues.some((queue) => whyNotServed(queue, own) === undefined));
-    if (replaced.length === 0) return [];
-    const container = await readPoolContainer(call, pool.metadata.name);
-    const [fewest = []] = replaced
-      .map((each) => differencesOf(each, pool, container))
-      .toSorted((one, other) => one.length - other.length);
-    return fewest.map((difference) => `the pool ${pool.metadata.name} ${difference}`);
-  });
-  return (await Promise.all(problems)).flat();
+function poolsServing(queues: readonly OldQueue[], all: Pools): readonly WorkerPool[] {
+  return all.pools.filter((pool) => queues.some((queue) => !whyNotServed(queue, { ...all, pools: [pool] })));
+}
+
+/** Each of the workers of one pod needs a pool of its own. Of a single worker, the queues say enough. */
+function workersWithoutPool(findings: readonly Findings[], all: Pools): readonly Findings[] {
+  const free = new Set<WorkerPool | undefined>(all.pools);
+  const poolsOf = ({ worker, queues }: Findings) => {
+    const named = workerSettingsOf(worker.command).queues;
+    const own = queues.filter(({ name, isBroadcast }) => named?.includes(name) ?? !isBroadcast);
+    return poolsServing(own, all);
+  };
+  return findings
+    .toSorted((one, other) => poolsOf(one).length - poolsOf(other).length)
+    .filter((each) => findings.length > 1 && !free.delete(poolsOf(each).find((pool) => free.has(pool))));
+}
+
+function lossOfWorker({ worker: { command, container } }: Findings): Loss {
+  const name = ['worker', ...(workerSettingsOf(command).queues ?? [])].join(':');
+  return { name, text: `no pool of its own runs the process ${name} of the container ${container.name}: add a --pool` };
+}
+
+/** A pool must be like one of the old workers whose queues it serves. */
+function compareWorkers(old: readonly Findings[], pool: WorkerPool, pod: PoolPod, accepted: readonly string[]) {
+  const [fewest = []] = old
+    .map((each) => differencesOf(each, pool, workerContainerOf(pod), accepted))
+    .toSorted((one, other) => one.length - other.length);
+  return fewest.map((difference) => `the pool ${pool.metadata.name} ${difference}`);
+}
+
+function workerContainerOf(pod: PoolPod) {
+  if (!pod.ok) return pod;
+  const [name = ''] = pod.value.specs.keys();
+  const container = pod.value.containers.find((each) => each.name === name);
+  return container === undefined ? fail(String(pod.value.unread.get(name))) : ok(container);
 }

@@ -9,6 +9,7 @@ import { ContainerReader, secretCommand, type SecretValue } from './credentials.
 import type { Process } from './find-workers.ts';
 import type { Step } from './notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
+import { pythonOfWorker, urlOptionsOf } from './running-containers.ts';
 import { titleOf } from './workload.ts';
 
 const settings = {
@@ -22,14 +23,13 @@ const settings = {
 const placeholder: SecretValue = { text: 'CHOOSE' };
 
 type Key = keyof typeof settings;
+/** `name` is absent for an option of the command. */
+type UrlVariable = Variable & { readonly name?: string };
 
 export const isRedis = (url: string): boolean => /^(rediss?|sentinel)(:|$)/.test(url);
 
-/** Where the manifests set a URL. `name` is its variable, and absent for an option of the command. */
-export function findUrl(
-  { command, variables }: Process,
-  key: Key,
-): (Variable & { readonly name?: string }) | undefined {
+/** Where the manifests set a URL. */
+export function findUrl({ command, variables }: Process, key: Key): UrlVariable | undefined {
   const { option, similar } = settings[key];
   const given = command.options.get(option);
   const referenced = /^\$[({]?(\w+)[)}]?$/.exec(given ?? '')?.[1];
@@ -40,8 +40,8 @@ export function findUrl(
 }
 
 /** The scheme of a URL, or the name of a backend such as `django-db`. Undefined if it is not known. */
-export function schemeOf({ worker, found }: PoolDraft, key: Key): string | undefined {
-  const scheme = /^[\w+.-]+/.exec(findUrl(worker, key)?.value ?? '')?.[0];
+export function schemeOf({ worker, found, urls }: PoolDraft, key: Key): string | undefined {
+  const scheme = urls?.[key]?.replace(/[^\w+.-].*/s, '') ?? /^[\w+.-]+/.exec(findUrl(worker, key)?.value ?? '')?.[0];
   const reported = found?.app[key === 'broker' ? 'broker' : 'resultStore'];
   return scheme ?? reported;
 }
@@ -55,7 +55,8 @@ export function connectionStep(draft: PoolDraft, connection: string, kubectl: st
     `Create the connection from the URLs of ${titleOf(draft.worker.workload)}, unless the namespace has the Secret ${connection} with these.`,
     (results === undefined || Object.values(urls).includes(placeholder)) &&
       "The key broker must be the URL to which the app sends tasks, and results a Redis: the app's result backend, if that is one.",
-    Object.values(urls).includes(placeholder) && 'Write it in place of CHOOSE.',
+    Object.values(urls).includes(placeholder) &&
+      'Write it in place of CHOOSE, or let --from deployment/NAME ask a running worker.',
     !/^(rediss?|sentinel|(py)?amqps?|)$/.test(broker) &&
       `The app's broker is ${broker}, but pools need Redis or RabbitMQ.`,
     broker === 'sentinel' && 'Add the name of the master: docs/operate/sentinel.md.',
@@ -79,9 +80,14 @@ function layoutKeysOf({ found }: PoolDraft): readonly (readonly [string, SecretV
 }
 
 function urlOf(draft: PoolDraft, key: Key, kubectl: string): SecretValue {
-  const reader = new ContainerReader(kubectl, draft.worker.workload, draft.worker.container.name);
   const url = findUrl(draft.worker, key);
-  if (url === undefined) return askApp(draft, key, reader);
+  const real = draft.urls?.[key];
+  if (real && real !== url?.value) return isCredential('', real) ? fromPod(draft, key, real, kubectl) : { text: real };
+  return url === undefined ? placeholder : fromManifest(draft.worker, url, key, kubectl);
+}
+
+function fromManifest({ workload, container }: Process, url: UrlVariable, key: Key, kubectl: string): SecretValue {
+  const reader = new ContainerReader(kubectl, workload, container.name);
   const { name, value = '$(UNKNOWN)', from } = url;
   if (from !== undefined) {
     const template = `go-template={{index .data "${from.key}"${from.kind === 'Secret' ? ' | base64decode' : ''}}}`;
@@ -96,20 +102,15 @@ function urlOf(draft: PoolDraft, key: Key, kubectl: string): SecretValue {
     : { command: `${reader.fields('command[*]', 'args[*]')} | sed -nE ${shellQuote(script)}` };
 }
 
-/** The app's settings compute the URL, so a running worker has to print it. */
-function askApp(
-  { command: { app, python = ['python'], workingDir }, found }: PoolDraft,
-  key: Key,
-  reader: ContainerReader,
-): SecretValue {
-  if (app === undefined) return placeholder;
-  const url =
-    key === 'broker'
-      ? 'c.broker_url'
-      : 'c.result_backend if str(c.result_backend).startswith(("redis", "sentinel")) else c.broker_url';
-  const enter = workingDir === undefined ? '' : `import os; os.chdir(${JSON.stringify(workingDir)}); `;
-  const program = `${enter}from celery.app.utils import find_app; c = find_app(${JSON.stringify(app)}).conf; print(${url})`;
-  return {
-    command: `${reader.exec} ${[...(found?.python ?? python), '-c', program].map(shellQuote).join(' ')} | tail -n 1`,
-  };
+/** Prints a URL that a start script or the app's settings compute. Django's lazy settings give None if they fail. */
+function fromPod({ worker: { running }, command: { app } }: PoolDraft, key: Key, url: string, kubectl: string) {
+  if (running?.process === undefined) return placeholder;
+  const { container, process } = running;
+  const variables = { ...container.variables, ...process.variables };
+  const name = Object.keys(variables).find((each) => variables[each] === url);
+  if (!name && (app === undefined || Object.values(urlOptionsOf(running)).includes(url))) return placeholder;
+  const setting = `find_app(${JSON.stringify(app)}).conf.${key === 'broker' ? 'broker_url' : 'result_backend'}`;
+  const program = `import os; from celery.app.utils import find_app; print("\\nurl:", ${name ? `os.environ["${name}"]` : setting})`;
+  const words = [container.pod, '-c', container.name, '--', ...pythonOfWorker(running), '-c', program];
+  return { command: String.raw`${kubectl} exec ${words.map(shellQuote).join(' ')} | sed -n 's|^url: \(.*://\)|\1|p'` };
 }

@@ -19,19 +19,28 @@ export function assignBeats(
   const assigned = new Map<PoolDraft, Process>();
   const notices = beats.flatMap((beat): readonly Notice[] => {
     const title = titleOf(beat.workload);
-    if (beat.workload.spec.replicas === 0) return remark(`The beat of ${title} is stopped, so no pool takes it over.`);
+    const isOfWorker = drafts.some(({ worker }) => worker.workload === beat.workload);
+    if (beat.workload.spec.replicas === 0 && !(follows && isOfWorker))
+      return remark(`The beat of ${title} is stopped, so no pool takes it over.`);
     // A beat in a worker's pod would stop with that worker.
-    if (follows && !drafts.some(({ worker }) => worker.workload === beat.workload))
-      return remark(`The beat of ${title} stays as it is.`);
+    if (follows && !isOfWorker) return remark(`The beat of ${title} stays as it is.`);
+    const attached = drafts.find(({ worker, form }) => form === 'Attached' && worker.container === beat.container);
+    if (attached !== undefined) {
+      assigned.set(attached, beat);
+      return [];
+    }
     const able = drafts.filter(
       ({ worker, form }) => form !== 'Attached' && isSameApp(worker, beat) && mayLoadSameModule(worker, beat),
     );
     const [draft] = able
       .filter((each) => !assigned.has(each) && each.worker.container.image === beat.container.image)
       .toSorted((one, other) => distance(one.worker, beat) - distance(other.worker, beat));
-    const why = whyBeatStays(beat, draft, able.length > 0);
-    if (draft !== undefined && why === undefined) assigned.set(draft, beat);
-    return remark(why !== undefined && `Keep the beat of ${title}: ${why}.`);
+    if (draft !== undefined) assigned.set(draft, beat);
+    const why =
+      able.length > 0
+        ? 'each pool has another image, or already a beat'
+        : "its --app differs from that of the workers, which a pool's beat would load";
+    return remark(draft === undefined && `Keep the beat of ${title}: ${why}.`);
   });
   return { value: assigned, notices };
 }
@@ -41,13 +50,6 @@ function distance(worker: Process, beat: Process): number {
   if (worker.workload === beat.workload) return -1;
   return [...beat.variables].filter(([name, variable]) => !isDeepStrictEqual(worker.variables.get(name), variable))
     .length;
-}
-
-/** `draft` is a pool with the beat's app and image that has no beat yet. */
-function whyBeatStays(beat: Process, draft: PoolDraft | undefined, hasPoolOfApp: boolean): string | undefined {
-  if (/redbeat/i.test(String(schedulerOf(beat) ?? draft?.found?.app.beatScheduler))) return 'a pool cannot run RedBeat';
-  if (!hasPoolOfApp) return "its --app differs from that of the workers, which a pool's beat would load";
-  return draft === undefined ? 'each pool has another image, or already a beat' : undefined;
 }
 
 /** A project may keep its schedule in a Celery app of its own. */

@@ -63,6 +63,7 @@ export function convertCommand(worker: Process): WithNotices<ConvertedCommand> {
     ...settings.filter((each) => script === undefined && !passed.includes(each)),
   ];
   const variables = global.flatMap(({ name, value }) => (isUnresolved(value) ? [] : [{ name, value }]));
+  const queues = unresolved.some((each) => /^\S+queues /.test(each)) ? undefined : fields.queues;
   const celery = withoutDefaults({
     pool,
     maxTasksPerChild,
@@ -70,7 +71,7 @@ export function convertCommand(worker: Process): WithNotices<ConvertedCommand> {
     args: [...args.value.flat(), ...(passed.length === 0 ? [] : ['--', ...passed])],
   });
   return {
-    value: { ...start.value, ...fields, celery, env: [...start.value.env, ...variables] },
+    value: { ...start.value, ...fields, queues, celery, env: [...start.value.env, ...variables] },
     notices: [
       ...args.notices,
       ...start.notices,
@@ -81,7 +82,6 @@ export function convertCommand(worker: Process): WithNotices<ConvertedCommand> {
         options.has('--autoscale') && '--autoscale: concurrency is its maximum, because a pool scales by pods.',
       ),
       ...defaultNotices(worker),
-      ...hiddenBeatNotices(worker),
     ],
   };
 }
@@ -91,16 +91,6 @@ function defaultNotices({ container, variables, running }: Process): readonly No
   const names = [...container.command, ...container.args].join(' ').match(/(?<=\$\{)\w+(?=:?[-=])/g) ?? [];
   const unset = names.filter((name) => running?.command === undefined && !variables.has(name));
   return remark(unset.length > 0 && `init found no variable ${unset.join(', ')}, and took the command's default.`);
-}
-
-export function hiddenBeatNotices({ command: { script, options } }: Process): readonly Notice[] {
-  return [...options.keys()]
-    .filter((option) => script !== undefined && /^--(?!without|no)\w+-(beat|scheduler)$/.test(option))
-    .flatMap((option) =>
-      decision(
-        `${option} seems to start a beat, which stops with the old worker. Then add celery.beat to a pool with celery.app, or run that beat separately.`,
-      ),
-    );
 }
 
 function argumentsOf(option: string, value: string, worker: Process): WithNotices<readonly string[]> {
@@ -146,7 +136,7 @@ function convertStart(worker: Process) {
   const [folder, virtualenv] = [cd, activate].map((shape) =>
     lines.map((line) => shape.exec(line)?.[1]).findLast(Boolean),
   );
-  const { python, wrapper } = pythonOf(splitAssignments(program).words, worker.running?.process?.words[0], virtualenv);
+  const { python, wrapper } = pythonOf(splitAssignments(program).words, worker.running?.process?.python, virtualenv);
   const left = [...lines, wrapper].filter((line) => ![cd, activate, needlessLine].some((shape) => shape.test(line)));
   const { workingDir = folder, variables } = convertWorkdir(options.get('--workdir'));
   const value = {
@@ -225,7 +215,7 @@ function pythonOf(program: readonly string[], interpreter = '', virtualenv = '')
   return { python: own.join() === 'python' ? undefined : own, wrapper: before.join(' ') };
 }
 
-/** `interpreter` is the first word of the running worker. */
+/** `interpreter` is that of the running worker. */
 function pythonOfScript(path: string | undefined, interpreter: string, virtualenv: string): string {
   // The scripts of `pip --user` and of the system's Python have no `python` beside them.
   const folder = /^(?!\/usr\/(local\/)?bin\/|.*\/\.local\/bin\/)(.*\/)celery$/.exec(path ?? '')?.[2] ?? virtualenv;

@@ -16,16 +16,6 @@ export function scalerOf(workload: Workload, objects: readonly SourceObject[]): 
     });
 }
 
-/** The queues by which KEDA scales a workload. kombu adds a suffix to the Redis list of each priority. */
-export function triggerQueuesOf(workload: Workload, objects: readonly SourceObject[]): readonly string[] {
-  return triggersOf(scalerOf(workload, objects)).flatMap(({ type, metadata }) => {
-    const { queueName, listName, useRegex } = fieldsOf(metadata);
-    const name = queueName ?? listName;
-    const isQueue = /^(rabbitmq|redis)/.test(String(type)) && String(useRegex) !== 'true' && typeof name === 'string';
-    return isQueue ? [name.replace(/\p{Cc}.*/u, '')] : [];
-  });
-}
-
 /** `rateLimit` names the tasks whose limit grows with the pods, if there are any. */
 export function scalingSection(
   workload: Workload,

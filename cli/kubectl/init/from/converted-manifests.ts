@@ -20,7 +20,7 @@ import {
   type WithNotices,
 } from './notices.ts';
 import { freeName, type PoolDraft } from './pool-draft.ts';
-import { consumedQueuesOf, defaultQueueOf, isBroadcastQueue, poolYaml } from './pool-yaml.ts';
+import { consumedQueuesOf, isBroadcastQueue, poolYaml } from './pool-yaml.ts';
 import type { Source } from './read-objects.ts';
 import { switchSteps } from './switch-steps.ts';
 import { titleOf, withoutDefaults, type SourceObject } from './workload.ts';
@@ -136,7 +136,7 @@ class TaskQueues {
     const consumed = consumedQueuesOf(draft).filter((name) => !isBroadcastQueue(draft, name));
     const leftOut: string[] = [];
     const options = {
-      defaultQueue: app?.defaultQueue ?? defaultQueueOf(draft.worker),
+      defaultQueue: app?.defaultQueue ?? 'celery',
       leftOut: (why: string) => leftOut.push(why),
     };
     const namesOf = (queueName: string): readonly string[] => {
@@ -158,10 +158,6 @@ class TaskQueues {
       }
       return [this.#names.get(key) ?? []].flat();
     };
-    const names = consumed.flatMap(namesOf);
-    return {
-      value: names.length === 0 ? namesOf('CHOOSE') : names,
-      notices: leftOut.flatMap((why) => decision(`${why}.`)),
-    };
+    return { value: consumed.flatMap(namesOf), notices: leftOut.flatMap((why) => decision(`${why}.`)) };
   }
 }

@@ -10,7 +10,7 @@ export class ContainerReader {
   readonly #get: string;
   readonly #path: string;
   readonly #variables: readonly string[];
-  readonly exec: string;
+  readonly #exec: string;
 
   constructor(kubectl: string, workload: Workload, container: string) {
     const { containers, initContainers } = workload.spec.template.spec;
@@ -21,7 +21,7 @@ export class ContainerReader {
     this.#path = `.spec.template.spec.${isInit ? 'initContainers' : 'containers'}[?(@.name=="${container}")]`;
     // kubectl finds the pods only of the kinds that Kubernetes itself has.
     const pod = `"$(${kubectl} get pod -l ${shellQuote(podSelectorOf(workload))} -o name | head -n 1)"`;
-    this.exec = `${kubectl} exec ${isCustomKind(workload) ? pod : shellQuote(titleOf(workload))} -c ${shellQuote(container)} --`;
+    this.#exec = `${kubectl} exec ${isCustomKind(workload) ? pod : shellQuote(titleOf(workload))} -c ${shellQuote(container)} --`;
   }
 
   fields(...paths: readonly string[]): string {
@@ -31,7 +31,7 @@ export class ContainerReader {
   /** Only a running container has a value in which Kubernetes has replaced `$(NAME)` and `$$`, or chosen among duplicates. */
   variable(name: string, value: string): string {
     if (/\$[($]/.test(value) || this.#variables.filter((each) => each === name).length > 1)
-      return `${this.exec} printenv ${shellQuote(name)}`;
+      return `${this.#exec} printenv ${shellQuote(name)}`;
     return this.fields(`env[?(@.name=="${name}")].value`);
   }
 }

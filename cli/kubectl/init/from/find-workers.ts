@@ -3,9 +3,10 @@ import { celeryCommandsOf, optionVariables, type CeleryCommand } from '#core/cel
 import type { Variables, Variable } from '#core/celery/command-line/shell-commands.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
-import { decision, remark, type Notice } from './notices.ts';
+import { remark, type Notice } from './notices.ts';
+import type { RunningContainer } from './process-list.ts';
 import type { Source } from './read-objects.ts';
-import { celeryProcessesOf, type Running, type RunningContainer } from './running-workers.ts';
+import { celeryProcessesOf, type Running } from './running-workers.ts';
 import { titleOf, workloadsOf, type Container, type SourceObject, type Workload } from './workload.ts';
 
 /** A container, and one of the commands that it runs. */
@@ -28,10 +29,13 @@ export interface FoundProcesses {
   readonly notices: readonly Notice[];
 }
 
-const otherPrograms =
-  /flower|exporter|redis|valkey|rabbitmq|nginx|[gu]+[nv]icorn|uwsgi|sidekiq|dramatiq|temporal|\b(rq|rqworker|node|npm|php|java)\b/i;
+const scriptAdvice = 'If a script starts one, ask its pod with --from deployment/NAME, or name it with --worker.';
+const titlesOf = (titles: Iterable<string>): string => [...titles].join(', ') || 'none';
 
-/** `isCeleryApp` says that the user has named an app. Throws `Unusable`. */
+/**
+ * A workload whose commands and processes show no Celery counts only if the user has named it, or has named the app of
+ * the only one (`isCeleryApp`). Throws `Unusable`.
+ */
 export function findWorkers(source: Source, isCeleryApp: boolean): FoundProcesses {
   const { name, objects, selected, running = [], withoutShell = [] } = source;
   const workloads = workloadsOf(objects).filter(
@@ -57,55 +61,30 @@ export function findWorkers(source: Source, isCeleryApp: boolean): FoundProcesse
     ({ workload }) => titleOf(workload),
   );
   const areNamed = selected !== undefined || (isCeleryApp && candidates.size === 1);
-  const mayGuess = (each: Process) => (areNamed && isSelected(each.workload)) || hasSignOfCelery(each, all, objects);
-  const roleOf = (each: Process) => each.command.role ?? (mayGuess(each) ? guessRole(each, all) : undefined);
   const workers = [...candidates.values()].flatMap((own) => {
-    const found = own.filter((each) => roleOf(each) === 'worker');
+    const found = own.filter(({ command }) => command.role === 'worker');
     if (found.length > 0 || !areNamed) return found;
-    return own.slice(0, 1).filter((each) => roleOf(each) === undefined && (isCeleryApp || !isOtherProgram(each)));
+    const main = own.find(({ command, container }) => /worker/.test(`${command.script} ${container.name}`)) ?? own[0];
+    return main === undefined || main.command.role === 'beat' ? [] : [main];
   });
   if (workers.length === 0)
-    throw new Unusable(
-      `${name} has no Celery worker (workloads: ${[...candidates.keys()].join(', ') || 'none'}); if a script starts one, name its workload with --worker`,
-    );
-  const beats = all.filter(
-    (each) =>
-      (roleOf(each) === 'beat' ||
-        ((workers.includes(each) || roleOf(each) === 'worker') && each.command.options.has('--beat'))) &&
-      workers.some((worker) => isSameApp(worker, each)),
-  );
-  const isUsed = (each: Process): boolean => workers.includes(each) || roleOf(each) === 'beat';
-  return { workers, beats, notices: skippedNotices([...candidates.values()].filter((own) => !own.some(isUsed))) };
-}
-
-/** `skipped` has the processes of each workload without a worker. */
-function skippedNotices(skipped: readonly (readonly Process[])[]): readonly Notice[] {
-  const mains = skipped.flatMap((own) => own.slice(0, 1));
-  const doubtful = mains.filter(
-    (each) =>
-      /celery/i.test(`${each.workload.metadata.name} ${each.container.name} ${each.container.image}`) &&
-      !isOtherProgram(each) &&
-      each.container.ports.length === 0,
-  );
-  const titles = (all: readonly Process[]): string => all.map(({ workload }) => titleOf(workload)).join(', ');
-  const others = mains.filter((each) => !doubtful.includes(each));
-  return [
-    ...decision(
-      doubtful.length > 0 &&
-        `${titles(doubtful)} may run a Celery worker, and got no pool. To convert it, name it with --worker.`,
-    ),
-    ...remark(
-      others.length > 0 && `No Celery worker was found in ${titles(others)}. If there is one, name it with --worker.`,
-    ),
-  ];
+    throw new Unusable(`${name} shows no Celery worker (workloads: ${titlesOf(candidates.keys())}). ${scriptAdvice}`);
+  const hasBeat = (each: Process): boolean =>
+    each.command.role === 'beat' ||
+    (each.command.options.has('--beat') && (!!each.command.role || workers.includes(each)));
+  const beats = all.filter((each) => hasBeat(each) && workers.some((worker) => isSameApp(worker, each)));
+  const skipped = [...candidates].filter(([, own]) => !own.some((each) => workers.includes(each) || hasBeat(each)));
+  const notice = `No Celery worker shows in ${titlesOf(skipped.map(([title]) => title))}. ${scriptAdvice}`;
+  return { workers, beats, notices: remark(skipped.length > 0 && notice) };
 }
 
 /** Corrects the commands of a container's manifest by those that really run. */
 function withRunning(written: readonly Process[], container: RunningContainer): readonly Process[] {
   const real = celeryProcessesOf(container);
+  const process = container.processes.find(({ python }) => python !== undefined);
   const unseen = written
-    .filter(({ command: { role } }) => !real.some(({ command }) => role === undefined || command.role === role))
-    .map((each) => ({ ...each, running: { container, process: container.processes[0], command: undefined } }));
+    .filter(({ command: { role } }) => !real.some(({ command }) => [role, 'worker'].includes(command.role) || !role))
+    .map((each) => ({ ...each, running: { container, process, command: undefined } }));
   const seen = real.flatMap((running): Process[] => {
     const { role, options } = running.command;
     const [match, ...further] = written.filter(({ command }) => command.role === role && command.script === undefined);
@@ -124,6 +103,11 @@ function withRunning(written: readonly Process[], container: RunningContainer): 
   return [...seen, ...unseen];
 }
 
+/** Whether the worker has no other variables than its container. */
+export function startsCeleryDirectly({ container, command, startScript }: Process): boolean {
+  return container.command.length > 0 && (command.script ?? startScript) === undefined && command.others.length === 0;
+}
+
 export function isSameApp(one: Process, other: Process): boolean {
   // A namespace may have two releases of one app.
   const releases = [one, other].flatMap(
@@ -134,57 +118,6 @@ export function isSameApp(one: Process, other: Process): boolean {
   const [first, second] = [one, other].map(({ command }) => command.options.get('--app')?.split(/[.:]/)[0]);
   if (first !== undefined && second !== undefined) return first === second;
   return one.container.image === other.container.image;
-}
-
-/** Looks at the workload, its variables and its mounted files, and at the other containers with the same image. */
-function hasSignOfCelery({ container }: Process, all: readonly Process[], objects: readonly SourceObject[]): boolean {
-  return all
-    .filter((each) => each.container.image === container.image)
-    .some(({ workload, variables }) => {
-      const mounted = workload.spec.template.spec.volumes.flatMap(({ configMap, secret }) => [
-        fieldsOf(configMap)['name'],
-        fieldsOf(secret)['secretName'],
-      ]);
-      const files = objects
-        .filter(({ metadata }) => mounted.includes(metadata.name))
-        .map(({ data, stringData }) => [data, stringData]);
-      return /celery|"BROKER_URL"/i.test(
-        JSON.stringify([workload.metadata.name, workload.spec, [...variables.keys()], files]),
-      );
-    });
-}
-
-/** Without options, URLs, and what a script such as worker-with-exporter.sh starts only in addition. */
-function scriptOf({ command }: Process): string {
-  return (command.script ?? '').replaceAll(/ -\S+|\S+:\S+|(?<=celery|worker)[-_](with|and)[-_](exporter|flower)/g, '');
-}
-
-function isOtherProgram(each: Process): boolean {
-  return otherPrograms.test(`${scriptOf(each)} ${each.container.name} ${each.container.image.replace(/.*\//, '')}`);
-}
-
-/** Judges a container whose script hides Celery: by its command, then a variable such as MODE, then its names. */
-function guessRole(process: Process, all: readonly Process[]): CeleryCommand['role'] {
-  const { workload, container, variables } = process;
-  if (isOtherProgram(process)) return undefined;
-  const modes = [...variables].flatMap(([name, { value }]) => (/(^|_)(MODE|ROLE)$/.test(name) ? [value] : []));
-  const isMain =
-    workload.spec.template.spec.containers[0] === container &&
-    !all.some((each) => each.workload === workload && each.command.role !== undefined);
-  const hints = [
-    scriptOf(process),
-    ...(isMain
-      ? [...modes, ...(runsOtherCommand(process, all) ? [] : [container.name, workload.metadata.name])]
-      : [/celery|^(worker|beat)$/.test(container.name) ? container.name : '']),
-  ].join(' ');
-  if (/(\b|_|celery|worker)beat|celery.?scheduler/i.test(hints)) return 'beat';
-  return /worker|celeryd?([^-\w]|$)/i.test(hints) && !hints.includes('flower') ? 'worker' : undefined;
-}
-
-/** If a chart writes out `celery worker` for an image, a name does not make another command in it a worker. */
-function runsOtherCommand({ container, command }: Process, all: readonly Process[]): boolean {
-  const isWrittenOut = (each: Process): boolean => each.command.role === 'worker' && each.command.script === undefined;
-  return command.script !== '' && all.some((each) => each.container.image === container.image && isWrittenOut(each));
 }
 
 /** Resolves the environment of a container, as far as its ConfigMaps and Secrets are known. */

@@ -15,21 +15,19 @@ export function ownerOf({ metadata: { labels, annotations } }: Workload): (typeo
   return owners.find(([, sign]) => sign.test(JSON.stringify([labels, annotations])))?.[0];
 }
 
-/** `hasOtherWork` says that the pod has a server of the app. Undefined if a pool can follow the workload. */
-export function whyNotFollowable({ kind }: Workload, hasOtherWork: boolean): string | undefined {
-  if (kind !== 'Deployment' && kind !== 'StatefulSet') return 'a pool can follow only a Deployment or a StatefulSet';
-  return hasOtherWork ? 'its pod also has a server of the app, so it cannot be scaled to zero' : undefined;
-}
+export const isFollowable = ({ kind }: Workload): boolean => kind === 'Deployment' || kind === 'StatefulSet';
 
-/** Says that a copy misses the upgrades of its workload. `why` is the result of `whyNotFollowable`. */
-export function copyNotices(workload: Workload, isFollowAsked: boolean, why: string | undefined): readonly Notice[] {
+/** Says that a copy misses the upgrades of its workload. */
+export function copyNotices(workload: Workload, isFollowAsked: boolean): readonly Notice[] {
   const title = titleOf(workload);
   if (isFollowAsked)
-    return decision(`this pool is a copy of ${title}, and you must update it with each release: ${why}.`);
+    return decision(
+      `this pool is a copy of ${title}, and you must update it with each release: a pool can follow only a Deployment or a StatefulSet.`,
+    );
   const owner = ownerOf(workload);
   return remark(
     owner !== undefined &&
-      why === undefined &&
+      isFollowable(workload) &&
       `${owner} manages ${title}, and this copy will not get its upgrades. Run init again with --follow for a pool that does.`,
   );
 }

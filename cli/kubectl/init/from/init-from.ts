@@ -17,7 +17,7 @@ import { decision, noticesOfComments, remark, type Notice } from './notices.ts';
 import { draftPools, type DraftOptions, type PoolDraft } from './pool-draft.ts';
 import type { Broker } from './queue-coverage.ts';
 import { readClusterSource, readFileSource, type Source } from './read-objects.ts';
-import { askForDescription, askForQueues, readRunningPods } from './running-containers.ts';
+import { askForDescription, askForQueues, noShell, readRunningPods } from './running-containers.ts';
 import { concurrencyOfWorker, queuesOfWorker, withoutSharedAnswers } from './running-workers.ts';
 import { titleOf, workloadsOf } from './workload.ts';
 
@@ -66,9 +66,14 @@ export async function convertWorkload(call: Invocation, reference: string): Prom
   if (call.options['worker'] !== undefined)
     throw new Unusable(`--worker is for a file, and ${reference} is one workload`);
   const source = await readClusterSource(call.cluster, reference);
-  const [pod] = call.options['inspect'] === false ? [] : await readRunningPods(call, source.workload, 1);
-  const seen = defined({ running: pod?.containers, withoutShell: pod?.withoutShell });
-  const processes = findWorkers({ ...source, ...seen }, given.app !== undefined);
+  const pods = call.options['inspect'] === false ? undefined : await readRunningPods(call, source.workload, 1);
+  const { containers: running, unread = new Map<string, string>() } = { ...(pods?.ok && pods.value[0]) };
+  const withoutShell = [...unread.keys()].filter((name) => unread.get(name) === noShell);
+  const found = findWorkers({ ...source, withoutShell, running }, given.app !== undefined);
+  // A following pool keeps a container whose script hides a beat, as a sidecar.
+  const isSidecar = ({ startScript, container }: Process): boolean =>
+    given.follows && startScript !== undefined && !found.workers.some((each) => each.container === container);
+  const processes = { ...found, beats: found.beats.filter((each) => !isSidecar(each)) };
   const connections = await readBrokers(call, given.connection);
   const drafts: PoolDraft[] = [];
   for (const draft of draftPools(processes, source.objects, given))
@@ -79,7 +84,8 @@ export async function convertWorkload(call: Invocation, reference: string): Prom
         given,
       ),
     );
-  const failure = processes.workers.some(({ running }) => running === undefined) ? pod?.failure : undefined;
+  const [failure] =
+    pods?.ok === false ? [pods.error] : processes.workers.flatMap(({ container }) => unread.get(container.name) ?? []);
   const notices = [
     ...source.notices,
     ...remark(failure !== undefined && `The worker's options are those of the manifest: ${failure}.`),
@@ -120,7 +126,7 @@ async function withAnswer(
 ): Promise<PoolDraft> {
   const { worker, command, notices } = draft;
   if (worker.running === undefined) return draft;
-  const asked = await askForQueues(call, worker, command, connections);
+  const asked = await askForQueues(call, worker, command.app, connections);
   if (!asked.ok)
     return { ...draft, notices: [...notices, ...remark(`The worker was not asked for its queues: ${asked.error}.`)] };
   const report = withoutSharedAnswers(asked.value, workers);
@@ -130,10 +136,10 @@ async function withAnswer(
   const ofPod = (all ?? []).map(({ name }) => name).filter(isOfPod);
   return {
     ...draft,
-    ...defined({ runningQueues: all?.filter(({ name }) => !isOfPod(name)) }),
+    ...defined({ runningQueues: all?.filter(({ name }) => !isOfPod(name)), urls: report.urls }),
     command: {
       ...command,
-      app: report.app,
+      app: report.app ?? command.app,
       queues: command.queues?.filter((name) => !isOfPod(name)),
       concurrency: command.concurrency ?? concurrencyOfWorker(worker, report),
     },
@@ -169,7 +175,7 @@ function readOptions(call: Arguments): DraftOptions {
 async function inspected(call: Invocation, draft: PoolDraft, given: GivenOptions): Promise<PoolDraft> {
   const { app, python, usesEntrypoint } = draft.command;
   if (app === undefined || call.options['inspect'] === false) return draft;
-  if (draft.form === 'Attached') return describedBeside(call, draft);
+  if (draft.form === 'Attached') return describedBeside(call, draft, app);
   try {
     const found = await describeApp(call, {
       ...given,
@@ -191,9 +197,9 @@ async function inspected(call: Invocation, draft: PoolDraft, given: GivenOptions
   }
 }
 
-async function describedBeside(call: Invocation, draft: PoolDraft): Promise<PoolDraft> {
+async function describedBeside(call: Invocation, draft: PoolDraft, name: string): Promise<PoolDraft> {
   const { worker, command, notices } = draft;
-  const app = await askForDescription(call, worker, command);
+  const app = await askForDescription(call, worker, name);
   return app.ok
     ? { ...draft, found: { app: app.value, python: command.python ?? ['python'], usesEntrypoint: false } }
     : { ...draft, notices: [...notices, ...remark(`The app was not loaded beside the worker: ${app.error}.`)] };

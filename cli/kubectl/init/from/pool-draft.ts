@@ -6,15 +6,14 @@ import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { GivenOptions, PodFields } from '../init-options.ts';
 import { poolVariables, type InspectedApp } from '../pool-sections.ts';
 import { whyNotAttachable } from './attach-obstacles.ts';
-import { convertCommand, hiddenBeatNotices, type ConvertedCommand } from './convert-command.ts';
+import { convertCommand, type ConvertedCommand } from './convert-command.ts';
 import { convertPod, lastOfEachName } from './convert-pod.ts';
-import { triggerQueuesOf } from './convert-scaling.ts';
 import { claimNotices, replacedClaimsOf } from './convert-volumes.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
-import { copyNotices, followedPodNotices, whyNotFollowable } from './follow-workload.ts';
+import { copyNotices, followedPodNotices, isFollowable } from './follow-workload.ts';
 import { decision, remark, type Notice, type WithNotices } from './notices.ts';
-import type { ConsumedQueue } from './running-workers.ts';
+import type { ConsumedQueue, QueueReport } from './running-workers.ts';
 import { titleOf, withoutDefaults, type Container, type SourceObject } from './workload.ts';
 
 export interface PoolDraft {
@@ -25,12 +24,9 @@ export interface PoolDraft {
   readonly pod: PodFields;
   /** The pod fields of a pool that follows its Deployment. Absent for a pool that is a copy. */
   readonly overrides?: Partial<PodFields>;
-  /** `Attached` keeps the container's command. `BeatOnly` has no workers, and runs the beat that an attached pool cannot. */
+  /** `Attached` keeps the container's command. `BeatOnly` has no workers, and runs the beat of another container. */
   readonly form?: 'Attached' | 'BeatOnly';
-  /** Whether the source has other workers, whose tasks a pool with the wrong queues would take. */
-  readonly hasOtherWorkers: boolean;
-  /** The queues by which KEDA scales the worker. */
-  readonly triggerQueues: readonly string[];
+  readonly urls?: NonNullable<QueueReport['urls']>;
   /** The queues that the running worker consumes. */
   readonly runningQueues?: readonly ConsumedQueue[];
   readonly notices: readonly Notice[];
@@ -67,17 +63,13 @@ export function draftPools(
   const draftOf = (worker: Process, suffix: string, options: DraftOptions): PoolDraft => {
     const base = given.name ?? `${worker.workload.metadata.name.slice(0, 48).replaceAll('.', '-')}-pool`;
     const { notices, ...draft } = draftPool(freeName(base + suffix, taken), worker, processes, options);
-    return {
-      ...draft,
-      hasOtherWorkers: processes.workers.length > 1,
-      triggerQueues: triggerQueuesOf(worker.workload, objects),
-      notices: [...notices, ...claimNotices(worker, objects)],
-    };
+    return { ...draft, notices: [...notices, ...claimNotices(worker, objects)] };
   };
   return processes.workers.flatMap((worker) => {
     const draft = draftOf(worker, '', given);
-    const hasBeat = draft.form === 'Attached' && processes.beats.some(({ workload }) => workload === worker.workload);
-    return hasBeat
+    const isBeside = ({ workload, container }: Process) =>
+      workload === worker.workload && container !== worker.container;
+    return draft.form === 'Attached' && processes.beats.some(isBeside)
       ? [draft, { ...draftOf(worker, '-clock', { ...given, replacesCommand: true }), form: 'BeatOnly' }]
       : [draft];
   });
@@ -90,18 +82,17 @@ function draftPool(name: string, worker: Process, processes: FoundProcesses, giv
     ...defined({ app: given.app, python: given.python, queues: given.queues }),
     usesEntrypoint: converted.value.usesEntrypoint && given.triesEntrypoint,
   };
-  const { sidecars, staying } = otherContainersOf(worker, processes);
+  const sidecars = worker.workload.spec.template.spec.containers.filter(
+    (each) => ![...processes.workers, ...processes.beats].some(({ container }) => container === each),
+  );
   const copy = copyPod(name, { worker, command, sidecars }, given);
   const draft = { name, worker, command, pod: copy.value };
-  const why = whyNotFollowable(worker.workload, staying.length > 0);
-  if (given.follows && why === undefined) return { ...draft, ...following(worker, converted, processes, given) };
+  if (given.follows && isFollowable(worker.workload))
+    return { ...draft, ...following(worker, converted, processes, given) };
   const notices = [
-    ...copyNotices(worker.workload, given.follows, why),
+    ...copyNotices(worker.workload, given.follows),
     ...workloadNotices(worker),
     ...converted.notices,
-    ...staying.flatMap((each) =>
-      remark(`Not carried over: the container ${each.name}: it seems to be a server of the app.`),
-    ),
     ...copy.notices,
   ];
   return { ...draft, notices };
@@ -125,7 +116,7 @@ function following(
   );
   const notices = [
     ...remark(obstacle !== undefined && `celery.app replaces the container's command, because ${obstacle}.`),
-    ...(isAttached ? hiddenBeatNotices(worker) : converted.notices),
+    ...(isAttached ? [] : converted.notices),
     ...claims.notices,
     ...followedPodNotices(worker, isAttached || overrides.runAsUser !== undefined),
   ];
@@ -206,20 +197,6 @@ export function freeName(preferred: string, taken: Set<string>): string {
   for (let number = 2; taken.has(name); number += 1) name = `${preferred}-${number}`;
   taken.add(name);
   return name;
-}
-
-/** A container with the app's image and a port is its site or its Flower, which must not scale with a pool. */
-export function otherContainersOf({ workload, container }: Process, { workers, beats }: FoundProcesses) {
-  const others = workload.spec.template.spec.containers.filter(
-    (each) => ![...workers, ...beats].some((one) => one.container === each),
-  );
-  const isServer = ({ image, ports }: Container): boolean => image === container.image && ports.length > 0;
-  return others.some(isServer)
-    ? {
-        sidecars: others.filter(({ ports }) => ports.length === 0),
-        staying: others.filter(({ ports }) => ports.length > 0),
-      }
-    : { sidecars: others, staying: [] };
 }
 
 function workloadNotices({ workload }: Process): readonly Notice[] {

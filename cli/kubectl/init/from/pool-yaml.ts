@@ -1,7 +1,6 @@
 // Writes the WorkerPool of one converted worker, with a comment for each decision that is left to the user.
 import { defined } from '#core/base/defined.ts';
 import { isCredential, redacted } from '#core/celery/command-line/credentials.ts';
-import { isUnresolved } from '#core/celery/command-line/worker-settings.ts';
 import { reservedAnnotation, reservedLabel, selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import { formatObjectYaml, type SpecSection } from '../../../manifest/commented-yaml.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
@@ -40,19 +39,14 @@ export interface PoolContext {
 
 const maxConcurrency = 1_000;
 
-/** The queues that the worker consumes, by their names in the broker, with its Broadcast queues. */
-export function consumedQueuesOf(draft: PoolDraft): readonly string[] {
-  const { command, found, worker, triggerQueues } = draft;
-  const ofApp = found?.app.queues.map(({ name }) => name).concat(found.app.broadcastQueues ?? []);
-  const all = knownQueuesOf(draft) ?? (triggerQueues.length > 0 ? triggerQueues : (ofApp ?? [defaultQueueOf(worker)]));
-  return [...new Set(all)].filter((name) => !command.excludedQueues.includes(name));
-}
-
-function knownQueuesOf({ runningQueues, command, found }: PoolDraft): readonly string[] | undefined {
-  const names = runningQueues?.map(({ name }) => name);
+/** The queues that the worker consumes, by their names in the broker, with its Broadcast queues. None if not known. */
+export function consumedQueuesOf({ runningQueues, command, found, form }: PoolDraft): readonly string[] {
+  const running = runningQueues?.map(({ name }) => name);
+  const ofSettings = command.isPartial || form === 'Attached' ? undefined : found?.app.consumedQueues;
   // The order of -Q matters with queue_order_strategy: priority.
-  if (names !== undefined) return [...(command.queues ?? []).filter((name) => names.includes(name)), ...names];
-  return command.queues ?? (command.isPartial ? undefined : found?.app.consumedQueues);
+  const named = command.queues?.filter((name) => running?.includes(name) ?? true);
+  const all = [...(named ?? running ?? ofSettings ?? []), ...(running ?? [])];
+  return [...new Set(all)].filter((name) => !command.excludedQueues.includes(name));
 }
 
 export function isBroadcastQueue({ found, runningQueues = [] }: PoolDraft, name: string): boolean {
@@ -62,30 +56,25 @@ export function isBroadcastQueue({ found, runningQueues = [] }: PoolDraft, name:
   );
 }
 
-/** Airflow replaces Celery's default queue. */
-export function defaultQueueOf({ command, variables }: Process): string {
-  if (command.options.get('--app')?.startsWith('airflow.') !== true) return 'celery';
-  return variables.get('AIRFLOW__OPERATORS__DEFAULT_QUEUE')?.value ?? 'default';
-}
-
 /** The notices that need a decision are also comments in the YAML. */
 export function poolYaml(draft: PoolDraft, context: PoolContext): WithNotices<string> {
   const { found, worker, overrides } = draft;
   const results = resultsOf(draft);
   const pod = podOf(draft, results.value.keep.length > 0, context);
-  const fields = workerFieldsOf(draft, results.value, context.queues);
-  const { queues, runtime: _runtime, image: _image, workloadRef: _ref, celery, ...size } = fields.value;
-  const beat = context.beat && suggestedBeat(draft, context.beat);
+  const fields = workerFieldsOf(draft, results.value);
+  const queues = queuesOf(draft, context.queues);
+  const { queues: _queues, runtime: _runtime, image: _image, workloadRef: _ref, celery, ...size } = fields.value;
+  const beat = context.beat && draft.form !== 'Attached' ? suggestedBeat(draft, context.beat) : undefined;
   const scaling = sizeOf(draft, context.objects);
   const notices = [
-    ...(draft.form === 'Attached' ? unknownQueueNotices(draft) : unknownNotices(draft)),
-    ...[draft, results, fields, pod, scaling].flatMap((each) => each.notices),
+    ...unknownNotices(draft),
+    ...[queues, draft, results, fields, pod, scaling].flatMap((each) => each.notices),
     ...(beat?.notices ?? []),
   ].map((notice) => ({ ...notice, text: redacted(notice.text) }));
   const source = overrides === undefined ? { image: draft.pod.image } : { workloadRef: workloadRefOf(worker) };
   const sections = poolSections({
-    head: { comments: decisionComments(notices), fields: { queues, runtime: 'Celery', ...source } },
-    celery: fieldsOf(celery),
+    head: { comments: decisionComments(notices), fields: { queues: queues.value, runtime: 'Celery', ...source } },
+    celery: { ...fieldsOf(celery), ...(context.beat && !beat && { beat: {} }) },
     ...(beat && { suggestedInCelery: beat.value }),
     app: found?.app,
     accelerator: draft.pod.accelerator,
@@ -103,42 +92,28 @@ function sizeOf(draft: PoolDraft, objects: readonly SourceObject[]) {
   return { value: [{ comments, fields: { replicas: 0 } }], notices: [] };
 }
 
-/** An attached worker reports the queues that the pool misses, but not those that it has in excess. */
-function unknownQueueNotices(draft: PoolDraft): readonly Notice[] {
-  const { command, workload } = draft.worker;
-  const isKnown = knownQueuesOf(draft) !== undefined && !isUnresolved(command.options.get('--queues') ?? '');
-  const notice = draft.hasOtherWorkers && command.script !== undefined ? decision : remark;
-  return notice(
-    !(isKnown || draft.runningQueues) &&
-      `queues is a guess, which can-stop checks. With a running worker, --from ${titleOf(workload)} asks it instead.`,
-  );
+/** The API server refuses the name CHOOSE. */
+function queuesOf({ worker: { running, workload } }: PoolDraft, known: readonly string[]) {
+  if (known.length > 0) return { value: known, notices: [] };
+  const wayOut = running
+    ? 'create the connection and run init again, which then asks the worker there'
+    : `let --from ${titleOf(workload)} ask a running worker`;
+  const text = `the worker's queues are not known. Give init --queue NAME for each, or ${wayOut}.`;
+  return { value: ['CHOOSE'], notices: decision(text) };
 }
 
-/** One decision covers all that the command does not show. */
+/** One decision covers all else that the command does not show. */
 function unknownNotices(draft: PoolDraft): readonly Notice[] {
   const { script } = draft.worker.command;
   const sentences = [
-    ...(script === undefined ? guessesOf(draft) : [aboutScript(script)]),
+    script === undefined
+      ? concurrencyOf(draft) === undefined &&
+        "the command does not show concurrency (the app's worker_concurrency, or else the number of the node's CPUs). Check the guess below."
+      : `${script || "the image's own command"} may hide options of the worker, or start a beat, and the pool does not run it. Check concurrency and celery.pool.`,
     draft.command.app === undefined && 'Set celery.app to the value of celery -A, or run init again with --app.',
-    script !== undefined && draft.overrides === undefined && 'With --follow, the pool runs the command itself.',
+    script !== undefined && !draft.overrides && 'With --follow, the pool runs the command itself.',
   ].filter((each) => each !== false);
-  const isOfFile = draft.worker.running === undefined && draft.found === undefined;
-  const wayOut = isOfFile ? [`With a running worker, --from ${titleOf(draft.worker.workload)} asks it instead.`] : [];
-  return decision(sentences.length > 0 && [...sentences, ...wayOut].join(' '));
-}
-
-function guessesOf(draft: PoolDraft): readonly (string | false)[] {
-  const guessed = [
-    ...(knownQueuesOf(draft) === undefined ? ["queues (the app's settings may name others)"] : []),
-    ...(concurrencyOf(draft) === undefined
-      ? ["concurrency (the app's worker_concurrency, or else the number of the node's CPUs)"]
-      : []),
-  ];
-  return [guessed.length > 0 && `the command does not show ${guessed.join(' or ')}. Check the guess below.`];
-}
-
-function aboutScript(script: string): string {
-  return `${script || "the image's own command"} may hide options of the worker, or start a beat, and the pool does not run it. Check queues, concurrency and celery.pool.`;
+  return decision(draft.form !== 'Attached' && sentences.length > 0 && sentences.join(' '));
 }
 
 function concurrencyOf(draft: PoolDraft): number | undefined {
@@ -179,7 +154,7 @@ function poolOf({ command, found }: PoolDraft): unknown {
 }
 
 /** The fields that say how Celery runs, without those that the schema refuses. */
-function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly string[]): WithNotices<Fields> {
+function workerFieldsOf(draft: PoolDraft, results: Results): WithNotices<Fields> {
   const { command, found } = draft;
   const known = concurrencyOf(draft) ?? guessedConcurrencyOf(draft);
   const own = draft.form === 'Attached' ? attachedFieldsOf(draft) : commandFieldsOf(draft);
@@ -187,7 +162,7 @@ function workerFieldsOf(draft: PoolDraft, results: Results, queues: readonly str
   const consumesBroadcasts = consumedQueuesOf(draft).some((name) => isBroadcastQueue(draft, name));
   const consumeBroadcasts = !consumesBroadcasts && found?.app.hasBroadcasts === true ? false : undefined;
   const fitted = fitToSchema({
-    queues,
+    queues: ['default'],
     runtime: 'Celery',
     ...(draft.form === 'Attached' ? { workloadRef: workloadRefOf(draft.worker) } : { image: draft.pod.image }),
     concurrency: Math.min(known, maxConcurrency),

@@ -1,4 +1,4 @@
-// Decides whether pools take over the queues and the beat of an old worker.
+// Decides whether pools take over the queues of an old worker.
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { ConsumedQueue } from './running-workers.ts';
@@ -39,22 +39,6 @@ export function whyNotServed(old: OldQueue, all: Pools): string | undefined {
     ? 'it needs a Celery pool without celery.consumeBroadcasts: false'
     : "create a TaskQueue with this queueName, and add it to the pool's queues";
   return `the queue ${old.name} is not served: ${reasons[0] ?? advice}`;
-}
-
-/**
- * An attached pool ignores `--beat`, which the app's own program can hide from `init`. The new beat may start only after
- * the old one has stopped, so a pool without workers counts too.
- */
-export function whyBeatStops({ pools }: Pools): string | undefined {
-  const withBeat = pools.find(({ status }) => status?.workload?.worker?.hasBeat === true);
-  const isTakenOver = pools.some(
-    ({ spec }) => spec.celery?.app !== undefined && (spec.celery.beat !== undefined || spec.replicas === 0),
-  );
-  if (withBeat === undefined || isTakenOver) return undefined;
-  return (
-    `the command also runs Celery beat, and the pool ${withBeat.metadata.name} does not: add a --pool with celery.app ` +
-    'and replicas: 0, and set its celery.beat once the old worker has stopped'
-  );
 }
 
 function whyNotWorking(pool: WorkerPool): string | undefined {

@@ -9,7 +9,7 @@ import { parseManifests } from '../../../manifest/parse-manifests.ts';
 import { readSource } from '../../../manifest/read-source.ts';
 import type { Cluster } from '../../cluster.ts';
 import { remark, type Notice } from './notices.ts';
-import type { RunningContainer } from './running-workers.ts';
+import type { RunningContainer } from './process-list.ts';
 import { sourceObjectsOf, titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
 
 export interface Source {
@@ -18,7 +18,7 @@ export interface Source {
   /** The titles of the workloads that the user has named. If absent, all are candidates. */
   readonly selected?: readonly string[];
   /** The containers of one pod of the selected workload. */
-  readonly running?: readonly RunningContainer[];
+  readonly running?: readonly RunningContainer[] | undefined;
   /** The names of those of its containers that have no `sh`. */
   readonly withoutShell?: readonly string[];
   readonly notices: readonly Notice[];
@@ -47,6 +47,7 @@ const related: readonly Resource[] = [
   statefulSets,
   resources.autoscalers,
   resources.taskQueues,
+  resources.services,
   { group: '', version: 'v1', plural: 'persistentvolumeclaims', kind: 'PersistentVolumeClaim' },
   { group: 'networking.k8s.io', version: 'v1', plural: 'networkpolicies', kind: 'NetworkPolicy' },
   { group: 'keda.sh', version: 'v1alpha1', plural: 'scaledobjects', kind: 'ScaledObject' },

@@ -1,33 +1,12 @@
 // Interprets what a running container shows: the real command line of each Celery process, and the queues of a worker.
 import { celeryCommandsOf, type CeleryCommand } from '#core/celery/command-line/celery-command.ts';
 import { workerSettingsOf } from '#core/celery/command-line/worker-settings.ts';
-
-type Environment = Readonly<Record<string, string>>;
-
-export interface RunningProcess {
-  readonly pid: string;
-  readonly parent: string | undefined;
-  readonly words: readonly string[];
-  /** Empty if the process has overwritten them with its title, or belongs to another user. */
-  readonly variables: Environment;
-  readonly folder: string;
-  readonly user: number;
-}
-
-export interface RunningContainer {
-  readonly pod: string;
-  readonly name: string;
-  readonly hostname: string;
-  /** The variables with which the container starts. */
-  readonly variables: Environment;
-  /** Its Python processes. */
-  readonly processes: readonly RunningProcess[];
-}
+import type { Environment, RunningContainer, RunningProcess } from './process-list.ts';
 
 export interface Running {
   readonly container: RunningContainer;
   readonly process: RunningProcess | undefined;
-  /** Undefined if no process shows Celery's options. */
+  /** Undefined if no process is recognized as Celery's. */
   readonly command: CeleryCommand | undefined;
 }
 
@@ -48,6 +27,8 @@ export interface QueueReport {
   readonly keyPrefix: string;
   /** The name of the app, if one was loaded. */
   readonly app?: string;
+  /** The settings `broker_url` and `result_backend`, with their passwords. Each is absent if it is not known. */
+  readonly urls?: { readonly broker?: string; readonly results?: string };
   /** The queues of a worker without `-Q`, by the settings of that app. */
   readonly configured?: readonly ConsumedQueue[];
   /** The queues of each worker that answered, by its node name. */
@@ -60,61 +41,55 @@ export interface QueueReport {
 export const shellVariable: RegExp =
   /^(_|(OLD)?PWD|SHLVL|PS1|PATH|HOME|HOSTNAME|TERM|USER|LOGNAME|LC_CTYPE|VIRTUAL_ENV\w*|UV\w*|SUPERVISOR_\w+)$/;
 
-/** Needs only `sh` and `cat`. It leaves out the processes of other containers, which a pod may share. */
-export const processListScript: string = String.raw`exec 2>/dev/null
-cat /proc/sys/kernel/hostname; printf '\002'; cat /proc/$$/environ
-for p in /proc/[0-9]*; do
-  [ -e $p/root/. ] && ! [ $p/root -ef / ] && continue
-  printf '\001%s' $p; for f in cmdline environ status; do printf '\002'; cat $p/$f; done
-  printf '\002'; (cd -P $p/cwd && pwd)
-done; true`;
+type CeleryProcess = Running & { readonly process: RunningProcess; readonly command: CeleryCommand };
 
-export function parseProcessList(output: string): Omit<RunningContainer, 'pod' | 'name'> {
-  const [[hostname = '', variables = ''] = [], ...records] = output.split('\x01').map((each) => each.split('\x02'));
-  const processes = records.map(([path = '', cmdline = '', environ = '', status = '', folder = '']) => ({
-    pid: path.replace('/proc/', ''),
-    parent: /^PPid:\s+(\d+)/m.exec(status)?.[1],
-    words: cmdline.replace(/\0+$/, '').split('\0'),
-    // The end of a title may look like a variable.
-    variables: cmdline.startsWith('[') ? {} : environmentOf(environ),
-    folder: folder.trim(),
-    user: Number(/^Uid:\s+\d+\s+(\d+)/m.exec(status)?.[1] ?? 0),
-  }));
-  return {
-    hostname: hostname.trim(),
-    variables: environmentOf(variables),
-    processes: processes
-      .filter(({ words: [first = ''] }) => /(^|\/)(python|pypy)[^/ ]*$|^\[celeryd: .*MainProcess\]/.test(first))
-      .filter(({ words: [, script = ''] }) => !script.endsWith('supervisord'))
-      .toSorted((one, other) => Number(one.pid) - Number(other.pid)),
-  };
-}
-
-function environmentOf(text: string): Environment {
-  return Object.fromEntries(
-    [...text.matchAll(/(?<=^|\0)(\w+)=([^\0]*)/g)].map(([, name = '', value = '']) => [name, value]),
-  );
-}
-
-/** The workers and beats of a container whose command lines name their app. */
-export function celeryProcessesOf(container: RunningContainer): readonly (Running & { command: CeleryCommand })[] {
-  const all = container.processes.flatMap((process) => {
+/** The workers and beats of a container. A worker that the app's own program starts has a `script`. */
+export function celeryProcessesOf(container: RunningContainer): readonly CeleryProcess[] {
+  const all = container.processes.flatMap((process): CeleryProcess[] => {
     const values = Object.entries({ ...container.variables, ...process.variables });
     const variables = new Map(values.map(([name, value]) => [name, { value }]));
-    return celeryCommandsOf({ command: commandLineOf(process.words) }, variables)
-      .filter(({ role, options }) => role !== undefined && options.has('--app'))
-      .map((command) => ({ container, process, command }));
+    const [command] = celeryCommandsOf({ command: commandLineOf(process.words) }, variables);
+    if (process.python === undefined || command === undefined) return [];
+    if (command.role === 'beat' || (command.role && command.options.has('--app')))
+      return [{ container, process, command }];
+    const program = { ...command, role: 'worker', script: command.script ?? 'the program' } as const;
+    return process.hasWorkerSignals ? [{ container, process, command: program }] : [];
   });
-  // The children of a worker have its command line.
-  const isChild = (child: (typeof all)[number]): boolean =>
-    all.some(({ process, command }) => process.pid === child.process.parent && command.role === child.command.role);
-  return all.filter((each) => !isChild(each));
+  const own = all.filter((each) => !all.some(({ process }) => isForkOf(each.process, process)));
+  // A program such as watchmedo has the command line of its child.
+  const isWrapper = ({ process, command }: CeleryProcess): boolean =>
+    !process.hasWorkerSignals &&
+    own.some((each) => each.process.parent === process.pid && each.command.role === command.role);
+  return own.filter((each) => !isWrapper(each)).map(withEmbeddedBeat);
+}
+
+export function isForkOf({ parent, words }: RunningProcess, process: RunningProcess): boolean {
+  const hasTitle = /^\[celery( beat|d: (?!.*MainProcess).*)\]$/.test(words.join(' ').trim());
+  return parent === process.pid && (hasTitle || words.join() === process.words.join());
+}
+
+/** A program shows no `--beat`. Unlike the children that run tasks, its beat keeps the signal handlers of the worker. */
+function withEmbeddedBeat(found: CeleryProcess): CeleryProcess {
+  const { container, process, command } = found;
+  const hasBeat = container.processes.some((each) => isForkOf(each, process) && each.hasWorkerSignals);
+  if (command.script === undefined || !hasBeat) return found;
+  return { ...found, command: { ...command, options: new Map([...command.options, ['--beat', '']]) } };
 }
 
 function commandLineOf(words: readonly string[]): readonly string[] {
   // With setproctitle, a worker has a title such as `[celeryd: celery@pod:MainProcess] -active- (-A shop worker)`.
   const title = /^\[celeryd: .*?\((.*)\)\s*$/.exec(words.join(' '))?.[1];
   if (title !== undefined) return ['celery', ...title.split(' ')];
+  if (words[0]?.startsWith('[celery beat]'))
+    return [
+      'celery',
+      'beat',
+      ...words
+        .join(' ')
+        .split(' ')
+        .slice(2)
+        .filter((word) => word !== 'beat'),
+    ];
   // The kernel puts the interpreter before a script, with a path that the next image may not have.
   return words[1]?.endsWith('/celery') === true ? words.slice(1) : words;
 }
@@ -155,10 +130,16 @@ export function withoutSharedAnswers(report: QueueReport, workers: readonly Work
 
 function isNodeOf({ running }: Worker, node: string): boolean {
   if (running === undefined) return false;
-  const { hostname } = running.container;
-  if (running.command?.script !== undefined || running.command === undefined) return node.endsWith(`@${hostname}`);
-  const [host, name] = (running.command.options.get('--hostname') ?? '').split('@').toReversed();
+  const own = nodeNameOf(running);
+  return own.startsWith('@') ? node.endsWith(own) : node === own;
+}
+
+/** Only `@HOST` if the process does not show the name. */
+export function nodeNameOf({ container: { hostname }, process, command }: Running): string {
+  const ofTitle = /^\[celeryd: (\S+):MainProcess/.exec(String(process?.words[0]))?.[1];
+  if (command === undefined || command.script !== undefined) return ofTitle ?? `@${hostname}`;
+  const [host, name] = (command.options.get('--hostname') ?? '').split('@').toReversed();
   const [short = '', ...domain] = hostname.split('.');
   const parts: Environment = { '%h': hostname, '%n': short, '%d': domain.join('.') };
-  return node === `${name || 'celery'}@${host || hostname}`.replaceAll(/%[hnd]/g, (part) => parts[part] ?? part);
+  return `${name || 'celery'}@${host || hostname}`.replaceAll(/%[hnd]/g, (part) => parts[part] ?? part);
 }

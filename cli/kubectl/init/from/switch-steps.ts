@@ -6,7 +6,7 @@ import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { scalerOf } from './convert-scaling.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
 import type { Step } from './notices.ts';
-import { otherContainersOf, type PoolDraft } from './pool-draft.ts';
+import type { PoolDraft } from './pool-draft.ts';
 import { isCustomKind, titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
 import { zeroReplicasSteps } from './zero-replicas.ts';
 
@@ -24,6 +24,8 @@ const followAdvice =
   " In the chart's values, keep this workload, set its replicas to 0 and turn off its autoscaler, or an upgrade starts it again.";
 const deleteAdvice =
   'Delete the pools. Their running tasks finish. Keep the TaskQueues, which may hold delayed tasks: docs/operate/leaving.md.';
+const gapAdvice =
+  'No beat runs until then. A crontab entry that is due in this gap is not sent, and intervals start again, unless the scheduler stores its last runs.';
 const drainAdvice =
   'A shell or script that starts Celery without exec may not forward SIGTERM. The old worker then takes tasks ' +
   'until it is killed, and loses those that are running. If so, run "celery -A APP control cancel_consumer QUEUE -d ' +
@@ -54,11 +56,11 @@ export function switchSteps(preparations: readonly Step[], move: Switch): string
     processes.workers.filter(({ workload }) => !beats.some((beat) => beat.workload === workload)),
   );
   const oldBeats = scalingsOf(beats);
-  const withBeat = [...move.beats.keys()].map(({ name }) => shellQuote(name)).join(' ');
+  const uncomments = [...move.beats.keys()].some(({ form }) => form !== 'Attached');
   const startBeat = step(
-    'Now that the old beat has stopped, uncomment beat in pools.yaml.',
-    'apply -f pools.yaml',
-    `wait --for=condition=BeatSending --timeout=10m workerpool ${withBeat}`,
+    `Now that the old beat has stopped, ${uncomments ? 'uncomment beat in pools.yaml' : "wait for the pool's"}. ${gapAdvice}`,
+    ...(uncomments ? ['apply -f pools.yaml'] : []),
+    `wait --for=condition=BeatSending --timeout=10m workerpool ${[...move.beats.keys()].map(({ name }) => shellQuote(name)).join(' ')}`,
   );
   const over = [
     ...wakeSteps(move),
@@ -110,12 +112,21 @@ function untilReady(title: string): string {
   return `wait --for='jsonpath={.status.readyReplicas}' --timeout=10m ${title}`;
 }
 
-function checkStep({ drafts, objects, kubectl }: Switch): Step {
+function checkStep({ drafts, objects, kubectl, beats }: Switch): Step {
   // kubectl takes no flag before the name of a plugin.
   const flags = kubectl.replace(/^kubectl/, '');
-  const commands = [...Map.groupBy(drafts, ({ worker }) => titleOf(worker.workload))].map(([title, own]) => [
-    `kubectl arpeggio can-stop ${shellQuote(title)} ${own.map(({ name }) => `--pool ${shellQuote(name)}`).join(' ')}${flags}`,
-  ]);
+  const commands = [...Map.groupBy(drafts, ({ worker }) => titleOf(worker.workload))].map(([title, own]) => {
+    // A later step starts the beat of a pool with celery.app.
+    const startsLater = [...beats].some(
+      ([{ form }, { workload }]) => form !== 'Attached' && titleOf(workload) === title,
+    );
+    const options = [...own.map(({ name }) => `--pool ${shellQuote(name)}`), ...(startsLater ? ['--accept beat'] : [])];
+    return [`kubectl arpeggio can-stop ${shellQuote(title)} ${options.join(' ')}${flags}`];
+  });
+  const standby = `'jsonpath={.status.conditions[?(@.type=="BeatSending")].reason}=Standby'`;
+  const untilStandby = [...beats.keys()]
+    .filter(({ form }) => form === 'Attached')
+    .map(({ name }) => [`${kubectl} wait --for=${standby} --timeout=10m workerpool ${shellQuote(name)}`]);
   // The check needs a pod of each pool.
   const wake = drafts
     .filter(({ form, worker }) => form !== 'BeatOnly' && scalesToZero(scalerOf(worker.workload, objects)))
@@ -124,8 +135,13 @@ function checkStep({ drafts, objects, kubectl }: Switch): Step {
       [`${kubectl} ${untilReady(shellQuote(`deployment/${name}`))}`],
     ]);
   return {
-    text: 'Check that the pools run the same workers, and serve all their queues. Go on only if each check says yes.',
-    commands: [...wake, ...commands, ...(wake.length === 0 ? [] : [[`${kubectl} apply -f pools.yaml`]])],
+    text: 'Check that the pools run all that the old pods run, and serve all their queues. Go on only if each check says yes.',
+    commands: [
+      ...wake,
+      ...untilStandby,
+      ...commands,
+      ...(wake.length === 0 ? [] : [[`${kubectl} apply -f pools.yaml`]]),
+    ],
   };
 }
 
@@ -145,8 +161,7 @@ function scalingOf(old: Process, { objects, processes, drafts, beats }: Switch):
       start: [`Add --beat to ${title} again.`],
     };
   const hasStayingWorker = !drafts.some(({ worker }) => worker.workload === workload) && mayHaveWorker(old);
-  const hasServer = otherContainersOf(old, processes).staying.length > 0;
-  if (workload.kind === 'DaemonSet' || hasStayingBeat || hasStayingWorker || hasServer)
+  if (workload.kind === 'DaemonSet' || hasStayingBeat || hasStayingWorker)
     return {
       stop: [`${title} cannot be scaled to zero. Remove from it what the pools replace, and wait for its rollout.`],
       start: [`Restore ${title}.`],
@@ -201,7 +216,7 @@ function waitForPods(workload: Workload, objects: readonly SourceObject[]): read
   });
   if (other !== undefined)
     return [` Wait until its pods are gone. Their labels do not tell them from those of ${titleOf(other)}.`];
-  const selector = [...labels.map((pair) => pair.join('=')), `!${poolLabel}`].join();
+  const selector = [...labels.map((pair) => pair.join('=')), `!${poolLabel}`, `!${beatLabel}`].join();
   return ['', `wait --for=delete --timeout=1h pod -l ${shellQuote(selector)}`];
 }
 

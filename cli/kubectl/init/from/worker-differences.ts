@@ -5,16 +5,15 @@ import { isOtherApp } from '#core/celery/command-line/worker-settings.ts';
 import { isAttached } from '#core/resources/worker-pool/celery-worker.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { poolVariables } from '../pool-sections.ts';
-import type { Process } from './find-workers.ts';
-import { celeryProcessesOf, shellVariable, type RunningContainer, type RunningProcess } from './running-workers.ts';
+import { startsCeleryDirectly, type Process } from './find-workers.ts';
+import { showsVariables, type Environment, type RunningContainer, type RunningProcess } from './process-list.ts';
+import { celeryProcessesOf, nodeNameOf, shellVariable, type Running } from './running-workers.ts';
 
 export interface OldWorker {
   readonly worker: Process;
   /** Undefined if it is not known. */
   readonly app: string | undefined;
 }
-
-type Environment = RunningContainer['variables'];
 
 interface Side {
   readonly container: RunningContainer;
@@ -28,8 +27,9 @@ export function differencesOf(
   { worker, app }: OldWorker,
   { spec }: WorkerPool,
   read: Result<RunningContainer, string>,
+  accepted: readonly string[],
 ): readonly string[] {
-  const { container, process } = { ...worker.running };
+  const { container, process, command } = { ...worker.running };
   if (container === undefined || process === undefined)
     return ['was not compared: no process of the old worker could be read. If it has no pod, start one'];
   if (!read.ok) return [`was not compared: ${read.error}`];
@@ -39,6 +39,7 @@ export function differencesOf(
   const { user } = own.process;
   return [
     aboutApp(app, own.app, runsSameCommand),
+    !accepted.includes('hostname') && aboutNodeName({ container, process, command }, own),
     ![process.user, spec.runAsUser].includes(user) &&
       `runs as user ${user}, and the old worker as ${process.user}: set runAsUser to the user that you want, or ${keepCommand}`,
     ...aboutVariables({ container, process }, own, spec, runsSameCommand || startsCeleryDirectly(worker)),
@@ -49,7 +50,17 @@ export function differencesOf(
 function workerIn(container: RunningContainer, old: RunningProcess) {
   const found = celeryProcessesOf(container).find(({ command }) => command.role === 'worker');
   const process = found?.process ?? container.processes.find(({ words }) => words.join() === old.words.join());
-  return process && { container, process, app: found?.command.options.get('--app') };
+  return process && { container, process, command: found?.command, app: found?.command.options.get('--app') };
+}
+
+function aboutNodeName(...sides: readonly Running[]): string | false {
+  const [old = '', own] = sides.map((each) =>
+    each.command?.script === undefined ? nodeNameOf(each).replace(each.container.hostname, 'POD') : '@',
+  );
+  const differ = old !== own && ![old, own].some((name) => name?.startsWith('@'));
+  return (
+    differ && `shows the app the name ${own}, and the old worker ${old}: ${keepCommand}, or give --accept hostname`
+  );
 }
 
 function aboutApp(old: string | undefined, own: string | undefined, runsSameCommand: boolean): string | false {
@@ -60,7 +71,7 @@ function aboutApp(old: string | undefined, own: string | undefined, runsSameComm
 
 /** `containersSuffice` says that no start script makes the workers differ more than their containers do. */
 function aboutVariables(old: Side, own: Side, { env = [] }: WorkerPoolSpec, containersSuffice: boolean) {
-  const areVisible = [old, own].every(({ process }) => Object.keys(process.variables).length > 0);
+  const areVisible = [old, own].every(({ process }) => showsVariables(process));
   const variablesOf = ({ process, container }: Side): Environment => (areVisible ? process : container).variables;
   const before = variablesOf(old);
   const after = variablesOf(own);
@@ -78,10 +89,6 @@ function aboutVariables(old: Side, own: Side, { env = [] }: WorkerPoolSpec, cont
       'its start script sets them',
     ),
   ];
-}
-
-function startsCeleryDirectly({ container, command, startScript }: Process): boolean {
-  return container.command.length > 0 && (command.script ?? startScript) === undefined && command.others.length === 0;
 }
 
 function aboutNames(verb: string, names: readonly string[], advice: string): string | false {
