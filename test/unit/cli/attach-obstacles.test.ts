@@ -22,7 +22,7 @@ test.each([
 ])(
   '`kubectl arpeggio init --follow` writes celery.app only for a command that rules out attaching: %s',
   async (script, why) => {
-    const { pool, instructions } = await convertedWith({ follow: true }, deployment(sh(script)));
+    const { pool, instructions } = await convertedWith({ follow: true, worker: ['worker'] }, deployment(sh(script)));
     expect(Object.hasOwn(pool['celery'] as object, 'app')).toBe(why !== undefined);
     expect(/celery.app replaces the container's command, because (.*)/.exec(instructions)?.[1]).toEqual(
       why && expect.stringContaining(why),

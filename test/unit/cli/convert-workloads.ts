@@ -23,7 +23,10 @@ export function deployment(
   { others = [], ...pod }: { others?: object[]; [key: string]: unknown } = {},
   name = 'worker',
 ) {
-  const containers = [{ name: 'main', image: 'shop:1', ...sh('celery -A shop worker -Q celery'), ...container }, ...others];
+  const containers = [
+    { name: 'main', image: 'shop:1', ...sh('celery -A shop worker -Q celery'), ...container },
+    ...others,
+  ];
   return object('Deployment', name, {
     spec: { template: { metadata: { labels: { app: name } }, spec: { containers, ...pod } } },
   });
@@ -44,7 +47,10 @@ export const converted = (...objects: object[]) => convertedWith({}, ...objects)
 export async function convertedWith(options: object, ...objects: object[]) {
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects });
   const { manifests: yaml, instructions } = await convertText(list, options);
-  const { manifests, findings } = parseManifests({ name: 'pools.yaml', text: yaml.replaceAll('[CHOOSE]', '[unknown]') });
+  const { manifests, findings } = parseManifests({
+    name: 'pools.yaml',
+    text: yaml.replaceAll('[CHOOSE]', '[unknown]'),
+  });
   expect([...findings, ...checkManifests(manifests).findings].filter(({ severity }) => severity === 'error')).toEqual(
     [],
   );

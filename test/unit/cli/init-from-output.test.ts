@@ -33,7 +33,9 @@ test.each([
   "if both BROKER_URL and CELERY_BROKER_URL are set, `kubectl arpeggio init --from` picks one by the worker's command (`%s` gets redis://%s)",
   async (script, host) => {
     const env = envOf({ BROKER_URL: 'redis://new', CELERY_BROKER_URL: 'redis://old' });
-    expect((await convertedWith({ worker: ['worker'] }, deployment({ ...sh(script), env }))).text).toContain(`broker=redis://${host} `);
+    expect((await convertedWith({ worker: ['worker'] }, deployment({ ...sh(script), env }))).text).toContain(
+      `broker=redis://${host} `,
+    );
   },
 );
 
@@ -97,7 +99,9 @@ test('the migration instructions give a pool that scales to zero a pod for as lo
 
 test('`kubectl arpeggio init --follow --app` writes a short WorkerPool that refers to the existing Deployment instead of copying its pod settings', async () => {
   const container = {
-    ...sh('cd /src && A=1 exec celery -A shop worker -Q celery -l info -Ofair --max-tasks-per-child 9 --prefetch-multiplier 2'),
+    ...sh(
+      'cd /src && A=1 exec celery -A shop worker -Q celery -l info -Ofair --max-tasks-per-child 9 --prefetch-multiplier 2',
+    ),
     env: envOf({ PASSWORD: 'hunter2', CELERY_WORKER_AUTOSCALE: '1,4' }),
     resources: { limits: { memory: '1Gi' } },
   };
@@ -126,7 +130,10 @@ test('`kubectl arpeggio init --follow --app` writes a short WorkerPool that refe
   expect(instructions).not.toMatch(/scale deployment\/clock|credentials/);
 });
 
-test.each(['celery -A shop worker -Q a -B', 'celery -A shop beat -S redbeat.RedBeatScheduler & celery -A shop worker -Q a'])(
+test.each([
+  'celery -A shop worker -Q a -B',
+  'celery -A shop beat -S redbeat.RedBeatScheduler & celery -A shop worker -Q a',
+])(
   "`kubectl arpeggio init --follow` gives the pool the beat of its worker's container, and states the gap: %s",
   async (script) => {
     const { text, specs, pool } = await convertedWith({ follow: true }, deployment(sh(script)));
@@ -142,7 +149,9 @@ test('`kubectl arpeggio init --follow` gives the beat of another container a poo
   const others = [{ name: 'clock', image: 'shop:1', ...sh('celery -A shop beat') }];
   const { text, specs } = await convertedWith({ follow: true }, deployment({}, { others }));
   expect(specs).toMatchObject([{}, { replicas: 1 }, { replicas: 0, celery: { app: 'shop' } }]);
-  expect(text).toMatch(/--accept beat.*worker --replicas=0.*uncomment beat.*workerpool worker-pool-clock [^]*beat: \{\}/);
+  expect(text).toMatch(
+    /--accept beat.*worker --replicas=0.*uncomment beat.*workerpool worker-pool-clock [^]*beat: \{\}/,
+  );
 });
 
 test.each<[RegExp, object]>([

@@ -16,15 +16,20 @@ test.each([
   'celery -A shop worker -Q mail,$MORE',
   'airflow celery worker',
   '/start-celery-worker',
-])('`kubectl arpeggio init --from` writes a pool that cannot be applied if it does not know the queues of: %s', async (script) => {
-  const worker = deployment({ ...sh(script), env: envOf({ SHOP_CELERY_QUEUES: 'mail' }) });
-  const { text, specs } = await convertedWith({ follow: true, worker: ['worker'] }, worker);
-  expect(specs).toHaveLength(1);
-  expect(text).toMatch(/CHOOSE: the worker's queues are not known.*--from deployment\/worker.*\n *queues: \[CHOOSE\]/);
-  expect(objectName().safeParse('CHOOSE').success).toBe(false);
-  const given = await convertedWith({ follow: true, worker: ['worker'], queue: ['video'] }, worker);
-  expect(given.pool['queues']).toEqual(['video']);
-});
+])(
+  '`kubectl arpeggio init --from` writes a pool that cannot be applied if it does not know the queues of: %s',
+  async (script) => {
+    const worker = deployment({ ...sh(script), env: envOf({ SHOP_CELERY_QUEUES: 'mail' }) });
+    const { text, specs } = await convertedWith({ follow: true, worker: ['worker'] }, worker);
+    expect(specs).toHaveLength(1);
+    expect(text).toMatch(
+      /CHOOSE: the worker's queues are not known.*--from deployment\/worker.*\n *queues: \[CHOOSE\]/,
+    );
+    expect(objectName().safeParse('CHOOSE').success).toBe(false);
+    const given = await convertedWith({ follow: true, worker: ['worker'], queue: ['video'] }, worker);
+    expect(given.pool['queues']).toEqual(['video']);
+  },
+);
 
 test.each([
   ['True', true],

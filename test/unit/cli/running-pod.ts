@@ -4,7 +4,11 @@ import { parseProcessList } from '#cli/kubectl/init/from/process-list.ts';
 import { sourceObjectsOf } from '#cli/kubectl/init/from/workload.ts';
 
 /** The words and the variables of a process, with blanks between them, and the rest of its status. */
-export type ListedProcess = readonly [words: string, variables?: string, status?: { user?: number; parent?: number; isWorker?: boolean }];
+export type ListedProcess = readonly [
+  words: string,
+  variables?: string,
+  status?: { user?: number; parent?: number; isWorker?: boolean },
+];
 
 export const podVariables = 'HOME=/home/app KUBERNETES_SERVICE_HOST=10.0.0.1';
 
