@@ -6,7 +6,6 @@ import { fieldsOf } from '#cli/manifest/manifest.ts';
 import { converted, convertedWith, deployment, envOf, object, sh } from './convert-workloads.ts';
 
 const mounted = { volumeMounts: [{ name: 'logs', mountPath: '/logs' }] };
-const image = { command: [], args: [] };
 const choices = (yaml: string) => yaml.match(/# CHOOSE/g)?.length ?? 0;
 const withMetadata = (workload: object, metadata: object) => ({
   ...workload,
@@ -153,6 +152,18 @@ test('`kubectl arpeggio init --follow` gives the beat of another container a poo
     /--accept beat.*worker --replicas=0.*uncomment beat.*workerpool worker-pool-clock [^]*beat: \{\}/,
   );
 });
+
+test.each([
+  ['celery -A shop control shutdown', true],
+  ['rm /tmp/ready', false],
+])(
+  '`kubectl arpeggio init --follow` reports a preStop hook only if the pool leaves it out: %s',
+  async (line, isLeftOut) => {
+    const lifecycle = { preStop: { exec: { command: ['sh', '-c', line] } } };
+    const { instructions } = await convertedWith({ follow: true }, deployment({ lifecycle }));
+    expect(instructions.includes('preStop hook is left out, because it calls celery control')).toBe(isLeftOut);
+  },
+);
 
 test.each<[RegExp, object]>([
   [/copy of daemonset\/worker.*only a Deployment or a StatefulSet/, { ...deployment(), kind: 'DaemonSet' }],

@@ -1,5 +1,6 @@
 // The parts of `init --from` that concern a pool with `workloadRef`, whose pod the operator takes from a Deployment.
-import { findRefusedSetting, forbiddenKindOf, mayBeRoot } from '#core/celery/pod-rules.ts';
+import { findRefusedSetting, forbiddenKindOf, mayBeRoot, whyPreStopIsLeftOut } from '#core/celery/pod-rules.ts';
+import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { Process } from './find-workers.ts';
 import { decision, remark, type Notice } from './notices.ts';
 import { titleOf, type Workload } from './workload.ts';
@@ -42,18 +43,25 @@ export function workloadRefOf({ workload, container }: Process): object {
   };
 }
 
-/** What the operator refuses or changes. `keepsUser` says that the pool keeps the container's command, or names a user. */
-export function followedPodNotices({ workload, container }: Process, keepsUser: boolean): readonly Notice[] {
+/** What the operator refuses or changes. */
+export function followedPodNotices(
+  { workload, container }: Process,
+  keepsCommand: boolean,
+  namesUser: boolean,
+): readonly Notice[] {
   const { spec } = workload.spec.template;
   const refused = findRefusedSetting(spec);
   const forbidden = spec.volumes.filter((volume) => forbiddenKindOf(volume) !== undefined).map(({ name }) => name);
   const unlessListed = "unless Arpeggio's rootAndHostPathNamespaces lists the namespace";
+  const { preStop } = fieldsOf(container['lifecycle']);
+  const why = preStop === undefined ? undefined : whyPreStopIsLeftOut(fieldsOf(preStop), keepsCommand);
   return [
+    ...remark(why !== undefined && `The preStop hook is left out, because ${why}.`),
     ...decision(
       refused !== undefined && `a pool refuses a pod with ${refused}. Turn that off in the ${workload.kind}.`,
     ),
     ...decision(
-      !keepsUser &&
+      !(keepsCommand || namesUser) &&
         mayBeRoot({ ...spec.securityContext, ...container.securityContext }) &&
         `the pod runs as user 1000, or as runAsUser, ${unlessListed}.`,
     ),

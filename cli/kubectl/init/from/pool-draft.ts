@@ -118,7 +118,7 @@ function following(
     ...remark(obstacle !== undefined && `celery.app replaces the container's command, because ${obstacle}.`),
     ...(isAttached ? [] : converted.notices),
     ...claims.notices,
-    ...followedPodNotices(worker, isAttached || overrides.runAsUser !== undefined),
+    ...followedPodNotices(worker, isAttached, overrides.runAsUser !== undefined),
   ];
   return { ...(isAttached && { form: 'Attached' }), overrides, notices };
 }
