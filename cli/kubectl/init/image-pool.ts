@@ -37,8 +37,8 @@ const djangoBeatComment =
   'CHOOSE: the app has django-celery-beat and sets no beat_scheduler. Remove the scheduler field if you ' +
   'currently start beat without -S django.';
 const redBeatComment =
-  'CHOOSE: the app has a beat schedule, but a pool cannot run RedBeat. Keep running your own beat, or let the ' +
-  'pool run beat_schedule with beat: { scheduler: "celery.beat:PersistentScheduler" }.';
+  'CHOOSE: the app uses RedBeat, which keeps its schedule in Redis. Keep running your own beat, or stop it and ' +
+  'add beat: {} here.';
 
 /** Returns the spec of a pool that serves these TaskQueues. `brokerQueues` are their names in the broker. */
 export function imagePoolSections(
@@ -191,7 +191,7 @@ interface BeatSection {
 
 /**
  * Decides the `celery.beat` setting of the WorkerPool that `kubectl arpeggio init` generates, and the YAML comments
- * that explain it. Returns no `beat` if the app has no periodic schedule, or uses RedBeat, which a pool cannot run.
+ * that explain it. Returns no `beat` if the app has no periodic schedule, or uses RedBeat.
  */
 function beatSection({ hasSchedule, beatScheduler, hasDjangoBeat }: AppDescription): BeatSection {
   if (!hasSchedule) return { comments: [] };
