@@ -1,13 +1,10 @@
 // Builds the canonical text of a task call, from which the cache store hashes the key in the result cache.
 import { quote } from '#core/base/json-span.ts';
-import { canonicalJson, rawNumber, stringifyJson, type JsonText } from '#core/base/json-text.ts';
-import { parsePythonJson, type SourceReviver } from '#core/base/python-json.ts';
+import { stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { storedReferences, replaceReferences } from '#core/celery/values/large-value.ts';
 import { applicationHeadersOf, type Header } from '#core/queues/traffic/application-headers.ts';
 import type { Call } from '#core/runs/workflow/publish/call.ts';
-
-/** A longer argument is compared verbatim, because parsing it would take too much memory. */
-const maxParsedLength = 1024 * 1024;
+import { canonicalText } from './canonical-text.ts';
 
 /** What decides the result of a call, besides its task and arguments. */
 export interface CallContext {
@@ -29,7 +26,7 @@ export interface CallContext {
  */
 export function callKeyText({ task, args, kwargs }: Call, context: CallContext): string {
   const { version, isBinary, isBatch = false, queue, headers } = context;
-  const lines = applicationHeadersOf(headers).map(([name, value]) => quote(name) + canonical(value));
+  const lines = applicationHeadersOf(headers).map(([name, value]) => quote(name) + canonicalText(value));
   const head = stringifyJson([task, version, isBinary, queue, [...new Set(lines)].toSorted()]);
   return [isBatch ? `batch ${head}` : head, ...[kwargs, ...args].map(comparable)].join('\n');
 }
@@ -44,21 +41,7 @@ function comparable(argument: JsonText): string {
   const text = replaceReferences(argument, references, (url, { slice, field }) =>
     stringifyJson({ sha256: url.slice(-64), ...slice, ...(field && { field }) }),
   );
-  const form = canonical(text);
+  const form = canonicalText(text);
   // The count distinguishes a large value from text that looks like its digest. The length delimits the argument.
   return `${references.length} ${form.length} ${form}`;
-}
-
-/** Numbers keep their text, since `1` and `1.0` are different values for a task in Python. */
-const asWritten: SourceReviver = (_key, value, { source }) =>
-  typeof value === 'number' && source !== undefined ? rawNumber(source) : value;
-
-function canonical(text: JsonText): string {
-  if (text.length > maxParsedLength) return text;
-  try {
-    return canonicalJson(parsePythonJson(text, asWritten));
-  } catch {
-    // The value is nested deeper than the stack allows.
-    return text;
-  }
 }
