@@ -66,11 +66,11 @@ export class MapResults implements ServedResource<MapResult> {
     if (!(await this.#gateway.mayShow(namespace))) return undefined;
     const opened = await this.#runs.open({ namespace, name: workflow });
     if (opened === undefined) return undefined;
-    if (!opened.ok) throw new ApiFailure('NotFound', opened.error);
+    if (!opened.ok) throw new ApiFailure('NotFound', opened.error, { missing: 'NoMap' });
     const { identity, view } = opened.value.run;
     const steps = memberStepsOf(view.plan).slice(0, MAX_STEPS).map(describeStep);
     const step = findMemberStep(view.plan, wanted);
-    if (step === undefined) throw new ApiFailure('NotFound', noSuchMap(workflow, wanted, steps));
+    if (step === undefined) throw new ApiFailure('NotFound', noSuchMap(workflow, wanted, steps), { missing: 'NoMap' });
     const { rows, gaps } = await readRows(opened.value, step);
     return {
       apiVersion: dataApiGroupVersion,

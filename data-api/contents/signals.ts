@@ -109,7 +109,9 @@ export class Signals implements ServedResource<Signal> {
       }
       if (found !== undefined) return found;
     }
-    throw new ApiFailure('NotFound', `there is no run ${signal.workflow} in namespace ${namespace}`);
+    throw new ApiFailure('NotFound', `there is no run ${signal.workflow} in namespace ${namespace}`, {
+      missing: 'NoRun',
+    });
   }
 }
 

@@ -24,10 +24,13 @@ export type FailureReason = keyof typeof codes;
 export class ApiFailure extends Error {
   override readonly name = 'ApiFailure';
   readonly reason: FailureReason;
+  readonly #missing: string | undefined;
 
-  constructor(reason: FailureReason, message: string, options?: ErrorOptions) {
+  /** `missing` tells a client what was not found. It arrives in `KubeError.causes`. */
+  constructor(reason: FailureReason, message: string, options?: ErrorOptions & { missing?: 'NoRun' | 'NoMap' }) {
     super(message, options);
     this.reason = reason;
+    this.#missing = options?.missing;
   }
 
   get code(): number {
@@ -37,6 +40,7 @@ export class ApiFailure extends Error {
   /** The response body, in the form that every Kubernetes client understands. */
   toStatus(): object {
     const { code, message, reason } = this;
-    return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code };
+    const details = this.#missing === undefined ? {} : { details: { causes: [{ reason: this.#missing }] } };
+    return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code, ...details };
   }
 }

@@ -23,7 +23,7 @@ export async function createSignal(
   } catch (error) {
     if (!isKubeError(error) || !refusals.has(error.code)) throw error;
     const { detail } = error;
-    const isUnserved = error.code === 'NotFound' && !detail.startsWith('there is no run');
+    const isUnserved = error.code === 'NotFound' && !error.causes.includes('NoRun');
     return fail(
       isUnserved ? `${detail}; signals need the data API (the chart's dataApi.enabled)` : withNeededRole(detail),
     );

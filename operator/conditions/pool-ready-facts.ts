@@ -8,6 +8,13 @@ import type { PodFacts } from './pod-facts.ts';
 /** A problem that keeps a pool from matching its spec. */
 export interface PoolProblem extends CauseReport {
   readonly reason: WorkerPoolReadyReason;
+  /** The message without its command that shows a pod's log. Absent if it has no such command. */
+  readonly fact?: string;
+}
+
+/** `logs` is what follows `kubectl logs -n`. */
+export function withLogCommand(fact: string, logs: string, lead = '; see'): { message: string; fact: string } {
+  return { message: `${fact}${lead} kubectl logs -n ${logs}`, fact };
 }
 
 /** Whether the API server or the operator's own policy keeps the pool's pod template out of its Deployment. */

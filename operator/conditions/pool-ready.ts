@@ -11,7 +11,7 @@ import { reportCause } from '#core/reports/why/status-causes.ts';
 import { adviceForMissingResources, quotaCauseIn } from '../observed/diagnoses/quota-refusal.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
-import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
+import { withLogCommand, type PoolProblem, type PoolReadyFacts } from './pool-ready-facts.ts';
 import { findImageProblem } from './unusable-image.ts';
 
 /** Matches the messages of Python and Node for EACCES and EROFS. */
@@ -133,8 +133,8 @@ function sideContainerFails({ pods, namespace }: PoolReadyFacts): PoolProblem | 
   const pod = pods.find(({ failingContainer, isReady }) => failingContainer !== undefined && !isReady);
   if (pod?.failingContainer === undefined) return undefined;
   const { name, said } = pod.failingContainer;
-  const report = reportCause('SideContainerFailing', { pod: pod.name, container: name }, said, namespace);
-  return { reason: 'SideContainerFailing', ...report };
+  const { message, causes } = reportCause('SideContainerFailing', { pod: pod.name, container: name }, said);
+  return { reason: 'SideContainerFailing', causes, ...withLogCommand(message, `${namespace} ${pod.name} -c ${name}`) };
 }
 
 const pullReasons = new Set([
@@ -186,8 +186,9 @@ function containerCrashes(facts: PoolReadyFacts): PoolProblem | undefined {
     lastEnd === undefined || lastEnd.message === ''
       ? ''
       : `; its last output was: ${truncateText(crashMessageOf(lastEnd.message), 300)}`;
-  const message = `the worker in pod ${name} ${ended}${last} (${times})${likelyCause(pod, facts) || runtimeAdvice(pod, facts)}; see kubectl logs -n ${namespace} ${name} -c ${pod.container ?? container} --previous`;
-  return { reason: 'ContainerCrashing', message };
+  const fact = `the worker in pod ${name} ${ended}${last} (${times})${likelyCause(pod, facts) || runtimeAdvice(pod, facts)}`;
+  const logs = `${namespace} ${name} -c ${pod.container ?? container} --previous`;
+  return { reason: 'ContainerCrashing', ...withLogCommand(fact, logs) };
 }
 
 /** Without `runtime: Celery` a pod runs the image's own command, and that of a Python image exits at once. */
@@ -212,7 +213,8 @@ function likelyCause({ lastEnd }: PodFacts, { runtime, hasLivenessProbe }: PoolR
 }
 
 function verdict(status: Verdict['status'], reason: WorkerPoolReadyReason, report: string | CauseReport): Verdict {
-  return { type: 'Ready', status, reason, ...(typeof report === 'string' ? { message: report } : report) };
+  const { message, causes }: CauseReport = typeof report === 'string' ? { message: report } : report;
+  return { type: 'Ready', status, reason, message, ...(causes && { causes }) };
 }
 
 /**

@@ -3,16 +3,15 @@
 import { formatDuration } from '#core/base/format-duration.ts';
 import { notAttachedRemedy, notAttachedText } from '#core/celery/launcher-protocol.ts';
 import { usesPreviousTemplate } from '#core/reports/why/pools/previous-template.ts';
-import type { CauseReport } from '#core/reports/why/why.ts';
 import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
 import { judgePodsSchedulable } from './pods-schedulable.ts';
-import type { PoolReadyFacts } from './pool-ready-facts.ts';
+import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
 import { findPoolProblem } from './pool-ready.ts';
 import { restartingUntilMs } from './restarting-workers.ts';
 
 /** Why a pool cannot run the pods that it requests. */
-export interface StuckPool extends CauseReport {
+export interface StuckPool extends Omit<PoolProblem, 'reason'> {
   /** The condition of the WorkerPool that shows the problem. */
   readonly condition: 'Ready' | 'PodsSchedulable';
   readonly reason: string;

@@ -9,7 +9,7 @@ import {
 } from '#core/celery/launcher-protocol.ts';
 import type { WorkerPoolReadyReason } from '#core/resources/reasons.ts';
 import type { PodFacts } from './pod-facts.ts';
-import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
+import { withLogCommand, type PoolProblem, type PoolReadyFacts } from './pool-ready-facts.ts';
 
 /** The reasons for which the launcher refuses to start. */
 export const launcherReasons: ReadonlySet<string> = new Set<WorkerPoolReadyReason>([
@@ -42,10 +42,7 @@ function celeryCannotStart({ pods, namespace, container: main = 'worker' }: Pool
     const { isReady, name, container = main } = pod;
     const refusal = isReady ? undefined : (parseLauncherError(pod) ?? findMissedWorker(pod));
     if (refusal === undefined) continue;
-    return {
-      ...refusal,
-      message: `${refusal.message}; see kubectl logs -n ${namespace} ${name} -c ${container} --previous`,
-    };
+    return { ...refusal, ...withLogCommand(refusal.message, `${namespace} ${name} -c ${container} --previous`) };
   }
   return undefined;
 }
@@ -94,8 +91,9 @@ function workerIsNotOnline({ pods, image, runtime, namespace }: PoolReadyFacts):
   const advice =
     runtime === 'Celery'
       ? ''
-      : ' Build the image FROM the Arpeggio worker image; if it contains a Celery app, set spec.runtime: Celery ' +
-        'and spec.celery.app.';
-  const message = `pod ${pod.name} runs the image ${image}, and no worker in it has come online for a minute.${advice} See kubectl logs -n ${namespace} ${pod.name} -c ${pod.container ?? 'worker'}`;
-  return { reason: 'WorkerNotOnline', message };
+      : '. Build the image FROM the Arpeggio worker image; if it contains a Celery app, set spec.runtime: Celery ' +
+        'and spec.celery.app';
+  const fact = `pod ${pod.name} runs the image ${image}, and no worker in it has come online for a minute${advice}`;
+  const logs = `${namespace} ${pod.name} -c ${pod.container ?? 'worker'}`;
+  return { reason: 'WorkerNotOnline', ...withLogCommand(fact, logs, '. See') };
 }

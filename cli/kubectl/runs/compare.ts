@@ -73,8 +73,7 @@ async function readMapResult(call: Invocation, word: string, step: string | unde
     return JSON.parse(await client.call({ method: 'GET', path, signal: call.signal })) as MapResultFields;
   } catch (error) {
     if (!isKubeError(error, 'NotFound')) throw error;
-    const { detail } = error;
-    if (detail.includes(`${run} has no`) || detail.includes(`Workflow ${run}`)) throw new Unusable(detail);
+    if (error.causes.includes('NoMap')) throw new Unusable(error.detail);
     // Says that there is no such run, and suggests one.
     await findWorkflow(call, run);
     throw error;

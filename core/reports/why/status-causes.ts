@@ -69,8 +69,7 @@ const table: { readonly [R in Reason]: Row<CauseWith<R>> } = {
     command: ({ node }) => `kubectl cordon ${node}`,
   },
   SideContainerFailing: {
-    sentence: ({ pod, container }, error, namespace) =>
-      `the container ${container} of pod ${pod} fails to start: ${error}; see kubectl logs -n ${namespace} ${pod} -c ${container}`,
+    sentence: ({ pod, container }, error) => `the container ${container} of pod ${pod} fails to start: ${error}`,
     command: ({ pod, container }, namespace) => `kubectl logs -n ${namespace} ${pod} -c ${container} --tail=50`,
   },
   WorkerUnresponsive: {

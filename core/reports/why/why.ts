@@ -108,6 +108,8 @@ export interface Cause extends Why {
   readonly pool?: string;
   /** The root cause key of the connection behind that pool's fault, or of the task that is to blame. */
   readonly root?: string;
+  /** For a limit: its sentence without the advice. Absent if the sentence has none. */
+  readonly fact?: string;
 }
 
 export function isBlockingCause(why: Why | undefined): boolean {

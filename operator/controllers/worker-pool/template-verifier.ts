@@ -159,7 +159,10 @@ function timeoutFailureOf(facts: PoolReadyFacts, nowMs: number): TemplateFailure
 }
 
 /** Drops the command that shows the pod's log, because the failure is reported after the pod is gone. */
-export function storedFailureOf({ reason, message }: TemplateFailure): TemplateFailure {
-  const cause = message.replace(/[;.]? see kubectl logs -n [^;]*$/i, '');
-  return { reason, message: truncateText(plainText(cause), maxTemplateFailureLength) };
+export function storedFailureOf({
+  reason,
+  message,
+  fact,
+}: TemplateFailure & Pick<PoolProblem, 'fact'>): TemplateFailure {
+  return { reason, message: truncateText(plainText(fact ?? message), maxTemplateFailureLength) };
 }

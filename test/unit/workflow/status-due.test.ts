@@ -79,6 +79,14 @@ describe('the status of a Workflow is written', () => {
       want: 'Now',
     },
     {
+      why: 'at another cause',
+      shown: heldBy('PoolBroken', 'no node'),
+      next: heldBy('PoolScaledToZero', 'no pods'),
+      age: 0,
+      since: 5_000,
+      want: 'Now',
+    },
+    {
       why: 'not at a further restart',
       shown: heldBy('PoolBroken', 'it ends (2 restarts)'),
       next: heldBy('PoolBroken', 'it ends (3 restarts)'),

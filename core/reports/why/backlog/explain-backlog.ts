@@ -126,7 +126,7 @@ function withConstraint(culprit: Cause, constraint: Cause): Cause {
     return { ...culprit, others: [{ ...advice, sentence: `if that running time is normal, ${advice.sentence}` }] };
   }
   if (waitsForSlot(constraint)) return culprit;
-  return { ...culprit, sentence: `${culprit.sentence}; ${constraint.sentence.split('; ')[0] ?? ''}` };
+  return { ...culprit, sentence: `${culprit.sentence}; ${constraint.fact ?? constraint.sentence}` };
 }
 
 /** A backlog that is gone within this time needs no more pods. */

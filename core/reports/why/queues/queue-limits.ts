@@ -59,11 +59,11 @@ export function rateLimitCause(
   const intervalMs = parseRateLimitMs(spec.rateLimit) ?? 0;
   if (rateOut === '0/m' && intervalMs <= seenWithinMs) return undefined;
   if (!isAtRate(rateOut, intervalMs) && !hasFreeSlot && !pools.some(seesNoNeedToScale)) return undefined;
+  const fact = `TaskQueue ${metadata.name} is limited to a rate of ${spec.rateLimit} (rateLimit)`;
   return {
     cause: 'RateLimit',
-    sentence:
-      `TaskQueue ${metadata.name} is limited to a rate of ${spec.rateLimit} (rateLimit); remove the limit only ` +
-      'if it is safe to run the tasks faster',
+    fact,
+    sentence: `${fact}; remove the limit only if it is safe to run the tasks faster`,
     command: patchCommand('taskqueues', metadata, { rateLimit: null }),
   };
 }

@@ -46,12 +46,9 @@ export function storedWaitOf(status: WorkflowStatus): Why | undefined {
   return waits.length === 0 ? undefined : { sentence: describeWaits(waits) };
 }
 
-/** Returns the stored causes, without the counts and pod names that change while a cause persists. */
-export function stableCauseText(status: WorkflowStatus): string {
-  return describeWaits(waitsIn(status))
-    .split(' ')
-    .filter((word) => !/\d/.test(word))
-    .join(' ');
+/** Returns the reasons of the stored causes. Their details have counts and pod names, which change while one persists. */
+export function waitReasonsIn(status: WorkflowStatus): readonly string[] {
+  return waitsIn(status).map(({ reason }) => reason);
 }
 
 const deliberateStops: ReadonlySet<string> = new Set(['QueuePaused', 'PoolPaused', 'PoolScaledToZero', 'NoWorkerPool']);

@@ -5,7 +5,7 @@ import type { KeptStatus } from '#core/resources/trimmed.ts';
 import { msOf } from '#core/base/iso-date.ts';
 import { limits } from '#core/base/limits.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
-import { deliberateStopsIn, stableCauseText } from '#core/reports/why/runs/cause-in-status.ts';
+import { deliberateStopsIn, waitReasonsIn } from '#core/reports/why/runs/cause-in-status.ts';
 
 /** Minimum interval between two writes of a status. The first and the last write do not wait for it. */
 export const minStatusIntervalMs = 1_000;
@@ -195,7 +195,7 @@ function hasReported(shown: WorkflowStatus, next: WorkflowStatus): boolean {
   if (next.total === undefined) return false;
   const fields = ['step', 'unservedQueue', 'stuckPool', 'pausedQueue', 'blockedBy'] as const;
   if (fields.some((field) => shown[field] !== next[field])) return true;
-  if (stableCauseText(shown) !== stableCauseText(next)) return true;
+  if (waitReasonsIn(shown).join() !== waitReasonsIn(next).join()) return true;
   if ((shown.nextDueAt === undefined) !== (next.nextDueAt === undefined)) return true;
   return reportsOf(shown) !== reportsOf(truncatedLike(shown, next));
 }

@@ -112,6 +112,17 @@ describe("the operator's check of whether a pool's pod template works", () => {
       expect(seen[2]?.condition.message).toMatch(/KeyError: 'STRIPE_API_KEY' \(2 restarts\)\. Correct the pool/);
     },
   );
+
+  test.each<Partial<PodFacts>>([
+    { silentForMs: 60_000 },
+    { failingContainer: { name: 'migrate', said: 'no database' } },
+    { lastEnd: { exitCode: 1, reason: 'Error', message: 'AppNotImportable: no module shop' }, isAttached: true },
+  ])("names the command for a failed pod's log only while that pod exists: %j", (fault) => {
+    const [during, after] = follow([{ pods: [{ ...starting('a'), ...fault }] }, {}]).seen.map((each) => each.condition);
+    const [, cause] = /^(.+)(?:; see|\. See) kubectl logs -n ml a -c /.exec(during!.message)!;
+    expect(after?.message).toContain(`: ${cause}. Correct the pool`);
+    expect(during).not.toHaveProperty('fact');
+  });
 });
 
 describe('a pool with `verifyTemplate`', () => {
