@@ -22,6 +22,14 @@ test('the package version is later than that of every recorded release', () => {
   );
 });
 
+test('the list of releases names exactly the recordings that exist', () => {
+  const folderOf = (format: number) => ['', 'features'][format - 1] ?? `format-${format}`;
+  const listed = releases.flatMap(({ commit, format, earlierFormats }) =>
+    [format, ...earlierFormats].map((each) => join(commit, folderOf(each), 'redis.jsonl')),
+  );
+  expect(globSync('**/redis.jsonl', { cwd: join(root, 'test/released') }).toSorted()).toEqual(listed.toSorted());
+});
+
 test('the lock file, the chart and the Python package have the current version', () => {
   expect(JSON.parse(read('package-lock.json'))).toMatchObject({ version, packages: { '': { version } } });
   expect(load(read('charts/arpeggio/Chart.yaml'))).toMatchObject({ version, appVersion: version });

@@ -68,7 +68,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/chart/chart.test.ts': 'the chart with each of its values on an API server',
   'test/integration/chart/gitops-and-backups.test.ts': 'Argo CD, Flux and restored backups',
   'test/integration/upgrades/released-features.test.ts': 'the features of the last release across an upgrade',
-  'test/integration/upgrades/released-deployments.test.ts': 'the Deployments of Celery pools of each release',
+  'test/integration/upgrades/released-deployments.test.ts': 'the Deployments of Celery pools of each recording',
   'test/integration/upgrades/released-chart.test.ts': 'an upgrade of the released chart',
   'test/integration/upgrades/migrations.test.ts': 'migrations after a restored backup and a crash, with real operators',
   'test/integration/celery-pools/celery-batches.test.ts': 'celery-batches',
