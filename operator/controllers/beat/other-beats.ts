@@ -18,11 +18,12 @@ const standbySpeedUp = 10;
 
 export interface ListedPod extends KubeObject {
   readonly spec?: { readonly containers?: readonly Container[] };
+  readonly status?: { readonly phase?: string };
 }
 
 export interface FoundBeats {
   readonly otherBeats: readonly string[];
-  /** A pod that runs the command of an attached pool, and so its beat, even while it terminates. */
+  /** A pod that runs the command of an attached pool, and so its beat, even while it starts or terminates. */
   readonly followedPod: string | undefined;
 }
 
@@ -40,7 +41,7 @@ export class OtherBeats {
       resource: resources.pods,
       namespace,
       labelSelector: 'app.kubernetes.io/managed-by!=arpeggio',
-      fieldSelector: 'status.phase=Running',
+      fieldSelector: 'status.phase!=Succeeded,status.phase!=Failed',
     };
     this.#nextListAtMs = nowMs() + minIntervalMs;
     try {
@@ -66,9 +67,9 @@ export class OtherBeats {
 }
 
 /** Names the pod and its owner, if it runs a beat of the pool's app. */
-export function describeOtherBeat({ metadata, spec }: ListedPod, pool: WorkerPool): string | undefined {
-  if (metadata.deletionTimestamp !== undefined || !spec?.containers?.some((each) => runsBeat(each, pool)))
-    return undefined;
+export function describeOtherBeat({ metadata, spec, status }: ListedPod, pool: WorkerPool): string | undefined {
+  const isRunning = metadata.deletionTimestamp === undefined && status?.phase !== 'Pending';
+  if (!isRunning || !spec?.containers?.some((each) => runsBeat(each, pool))) return undefined;
   const owner = ownerOf(metadata);
   return `pod ${metadata.name}${owner === undefined ? '' : ` of ${owner}`}`;
 }

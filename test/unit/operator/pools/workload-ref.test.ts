@@ -3,7 +3,8 @@ import { canonicalJson } from '#core/base/json-text.ts';
 import { withWorkload } from '#core/resources/worker-pool/workload-ref.ts';
 import { findTroubles } from '#core/reports/why/doctor/troubles.ts';
 import { whyPool } from '#core/reports/why/pools/why-pool.ts';
-import { describeOtherBeat } from '#operator/controllers/beat/other-beats.ts';
+import { describeOtherBeat, OtherBeats } from '#operator/controllers/beat/other-beats.ts';
+import type { ControllerDeps } from '#operator/controllers/controller-deps.ts';
 import { judgeWorkload } from '#operator/controllers/workload/workload-status.ts';
 import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';
 import { buildDeployment } from '#operator/desired/deployment.ts';
@@ -379,5 +380,27 @@ test.each([
     const pod = { metadata, spec: { containers: [{ name: 'main', image, ...commandOf(line) }] } };
     const found = describeOtherBeat(pod, objectsOf({ spec: { image: 'shop:1' } }).pool);
     expect(found).toBe(isBeat ? 'pod clock-5d-x of Deployment clock' : undefined);
+  },
+);
+
+test.each([
+  ['Pending', true, false],
+  ['Running', true, true],
+  ['Failed', false, false],
+])(
+  "a %s pod of the followed Deployment keeps the pool's beat on standby: %s, and is a second beat: %s",
+  async (phase, isFollowed, isBeat) => {
+    const ownerReferences = [{ kind: 'ReplicaSet', name: 'shop-5d' }];
+    const metadata = { name: 'shop-5d-x', labels: { 'pod-template-hash': '5d' }, ownerReferences };
+    const containers = [{ name: 'main', image: 'shop:1', ...commandOf('celery -A shop worker -B') }];
+    const call = ({ query }: { query: { fieldSelector: string } }) => {
+      const terms = [...query.fieldSelector.matchAll(/(!?)=(\w+)/g)];
+      const isListed = terms.every(([, not, value]) => (value === phase) === (not === ''));
+      const items = isListed ? [{ metadata, spec: { containers }, status: { phase } }] : [];
+      return Promise.resolve(JSON.stringify({ metadata: {}, items }));
+    };
+    const { pool } = objectsOf({ spec: { image: 'shop:1', celery: { beat: {} } } });
+    const found = await new OtherBeats().find(pool, { client: { call }, nowMs: () => 0 } as unknown as ControllerDeps);
+    expect([found?.followedPod !== undefined, found?.otherBeats.length === 1]).toEqual([isFollowed, isBeat]);
   },
 );
