@@ -28,15 +28,23 @@ send TERM; sleep 2
 while :; do send KILL; for pause in 0 0.1 1; do send INT; sleep $pause; done; done) >/dev/null 2>&1 &`;
 }
 
-/** As process 1, these programs ignore SIGTERM unless a script handles it. Their images have a shell. */
-function mayIgnoreSigterm({ restartPolicy, command = [], args = [] }: Container): boolean {
-  const program = [...command, ...args][0] ?? '';
-  return restartPolicy === 'Always' && /((^|\/)((ba|da|a)?sh|sleep|tail|python[\d.]*|node)|\.sh)$/.test(program);
+const shellProgram = /((^|\/)((ba|da|a)?sh|sleep|tail)|\.sh)$/;
+const interpreter = /(^|\/)(python[\d.]*|node)$/;
+const programOf = ({ command = [], args = [] }: Container): string => [...command, ...args][0] ?? '';
+
+/** As process 1, these programs ignore SIGTERM unless a script handles it. */
+function mayIgnoreSigterm(each: Container): boolean {
+  return each.restartPolicy === 'Always' && [shellProgram, interpreter].some((kind) => kind.test(programOf(each)));
 }
 
-/** Whether a sidecar needs a shared process namespace to be stopped. Other pods have none, for images with s6. */
-export function needsSharedProcesses({ initContainers = [] }: Pick<PodSpec, 'initContainers'>): boolean {
-  return initContainers.some(mayIgnoreSigterm);
+/** s6-overlay starts only as process 1, and a log that goes to `/proc/1/fd/1` would reach the pod's pause process. */
+function needsProcessOne({ command, args, env }: Container): boolean {
+  return /\["\/init"|"S6_\w+"|\/proc\/1\//.test(JSON.stringify([command, args, env]));
+}
+
+/** Whether a sidecar needs a shared process namespace to be stopped, and no container shows that it would break. */
+export function needsSharedProcesses({ initContainers = [] }: Pick<PodSpec, 'initContainers'>, worker: Container) {
+  return initContainers.some(mayIgnoreSigterm) && ![worker, ...initContainers].some(needsProcessOne);
 }
 
 /** `built` has the pool's hook in its worker container, if that is attached. The hook returns after the drain. */
@@ -46,9 +54,8 @@ export function withStopHooks(built: PodSpec, { pod, pool, worker }: FollowedPod
     const drain = each.lifecycle?.preStop?.exec?.command?.at(-1) ?? '';
     return withPreStop(each, `${drain}\n${endContainerAfter(seconds)}`, ownHookOf(worker));
   };
-  // A sidecar's image may lack the Python that an `httpGet` hook would need.
   const needsHook = (each: Container): boolean =>
-    followed.some(({ name }) => name === each.name) && mayIgnoreSigterm(each) && !each.lifecycle?.preStop?.httpGet;
+    followed.some(({ name }) => name === each.name) && mayIgnoreSigterm(each) && !mayLoseOwnHook(each);
   const forSidecar = (each: Container): Container =>
     needsHook(each) ? withPreStop(each, endContainerAfter(seconds, awaitWorkerContainer), ownHookOf(each)) : each;
   return {
@@ -56,6 +63,12 @@ export function withStopHooks(built: PodSpec, { pod, pool, worker }: FollowedPod
     ...(isAttached(pool.spec) && { containers: built.containers.map(forWorker) }),
     ...(built.shareProcessNamespace === true && { initContainers: (built.initContainers ?? []).map(forSidecar) }),
   };
+}
+
+/** A sidecar's image may lack the Python that an `httpGet` hook would need, and that of an interpreter may lack `sh`. */
+function mayLoseOwnHook(sidecar: Container): boolean {
+  const { preStop } = { ...sidecar.lifecycle };
+  return (interpreter.test(programOf(sidecar)) ? preStop : preStop?.httpGet) !== undefined;
 }
 
 function withPreStop(container: Container, script: string, ownHook: readonly string[]): Container {

@@ -180,6 +180,17 @@ describe('the containers of a followed pod', () => {
     },
   );
 
+  test.each([
+    commandOf('/init celery -A shop worker'),
+    commandOf('celery -A shop worker --logfile /proc/1/fd/1'),
+    { env: [{ name: 'S6_KEEP_ENV', value: '1' }] },
+  ])('share no processes if the worker or a sidecar must be process 1: %j', (fields) => {
+    const side = { name: 'side', ...commandOf('python export.py') };
+    const other = { name: 'other', ...(JSON.parse(JSON.stringify(fields).replace('celery', 'cron')) as object) };
+    for (const given of [{ container: fields, others: [side] }, { others: [side, other] }])
+      expect(built({ ...given, spec: { celery: { pool: 'prefork' } } }).pod.shareProcessNamespace).toBe(false);
+  });
+
   test("keep their own resource claims, unless the pool has its own, and have none in the beat's pod", () => {
     const claims = [[{ name: 'gpus', request: 'small' }], [{ name: 'nic' }]];
     const given = {

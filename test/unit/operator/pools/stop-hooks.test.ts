@@ -72,6 +72,11 @@ describe("a following pool's sidecar", () => {
 
   test.each<[string, object, object]>([
     ['may have no shell', commandOf('/cloud-sql-proxy'), {}],
+    [
+      'may have no shell for its own hook',
+      { ...commandOf('node a.js'), lifecycle: { preStop: { sleep: { seconds: 3 } } } },
+      {},
+    ],
     ['cannot see the worker', {}, { shareProcessNamespace: false }],
     ['has an `httpGet` hook', { lifecycle: { preStop: { httpGet: { port: 80 } } } }, {}],
   ])('gets no hook if it %s', (_why, fields, pod) => {
