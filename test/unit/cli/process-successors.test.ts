@@ -38,6 +38,7 @@ function lossesWith(processes: readonly ListedProcess[], { own = [worker()], poo
 
 test.each<[string, ListedProcess[]]>([
   ['init programs and shells', [['tini -- /start'], ['/bin/bash /start'], child('tail -f log', 2), worker(2)]],
+  ['the shell of busybox', [['busybox sh /start'], worker()]],
   ['supervisord', [['python3 /usr/bin/supervisord -n'], worker()]],
   ['a program that only starts Celery', [['uv run celery -A shop worker'], worker()]],
   ['a Python program that restarts Celery', [['python watchmedo -- celery -A shop worker'], worker()]],
@@ -52,6 +53,7 @@ test.each<[string, ListedProcess[]]>([
 test.each<[string, ListedProcess[]]>([
   ['gunicorn', [worker(), [web], child(web, 2)]],
   ['nginx', [['sh /start'], worker(), ['nginx: master process'], child('nginx: worker process', 3)]],
+  ['crond', [worker(), ['/bin/busybox crond -f']]],
   ['flower', [worker(), [`${celery} flower`]]],
   ['manage.py', [['python -u manage.py serve'], worker()]],
   ['python', [worker(), ['python -c hunter2']]],

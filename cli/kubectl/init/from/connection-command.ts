@@ -82,7 +82,9 @@ function layoutKeysOf({ found }: PoolDraft): readonly (readonly [string, SecretV
 function urlOf(draft: PoolDraft, key: Key, kubectl: string): SecretValue {
   const url = findUrl(draft.worker, key);
   const real = draft.urls?.[key];
-  if (real && real !== url?.value) return isCredential('', real) ? fromPod(draft, key, real, kubectl) : { text: real };
+  // `isCredential` is for manifests, where `:$NAME@` is a reference. In a real URL it is a password.
+  if (real && real !== url?.value)
+    return /@|pass/i.test(real) || isCredential('', real) ? fromPod(draft, key, real, kubectl) : { text: real };
   return url === undefined ? placeholder : fromManifest(draft.worker, url, key, kubectl);
 }
 

@@ -5,7 +5,7 @@ import { isOtherApp } from '#core/celery/command-line/worker-settings.ts';
 import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { beatProbesOf, passingProbe } from '../policy-fields.ts';
 import { convertContainer } from './convert-pod.ts';
-import { isSameApp, type Process } from './find-workers.ts';
+import { isSameApp, type FoundProcesses, type Process } from './find-workers.ts';
 import { decision, remark, type Notice, type WithNotices } from './notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { titleOf, withoutDefaults } from './workload.ts';
@@ -50,6 +50,18 @@ function distance(worker: Process, beat: Process): number {
   if (worker.workload === beat.workload) return -1;
   return [...beat.variables].filter(([name, variable]) => !isDeepStrictEqual(worker.variables.get(name), variable))
     .length;
+}
+
+/** A following pool keeps a container whose script hides a beat, as a sidecar. */
+export function withoutSidecarBeats({ workers, beats, notices }: FoundProcesses, follows: boolean): FoundProcesses {
+  const hidden = beats.filter(
+    ({ startScript, container }) =>
+      follows && startScript !== undefined && !workers.some((each) => each.container === container),
+  );
+  const decisions = hidden.flatMap(({ container: { name } }) =>
+    decision(`the container ${name} would start a beat in every pod of the pool. Move it to a workload of its own.`),
+  );
+  return { workers, beats: beats.filter((each) => !hidden.includes(each)), notices: [...notices, ...decisions] };
 }
 
 /** A project may keep its schedule in a Celery app of its own. */

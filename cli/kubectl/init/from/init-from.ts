@@ -11,6 +11,7 @@ import { describeApp } from '../describe-app.ts';
 import { readGivenOptions, type GivenOptions } from '../init-options.ts';
 import { entrypointComments } from '../pool-sections.ts';
 import { findUrl } from './connection-command.ts';
+import { withoutSidecarBeats } from './convert-beat.ts';
 import { convertedManifests, type Converted } from './converted-manifests.ts';
 import { findWorkers, type Process } from './find-workers.ts';
 import { decision, noticesOfComments, remark, type Notice } from './notices.ts';
@@ -70,10 +71,7 @@ export async function convertWorkload(call: Invocation, reference: string): Prom
   const { containers: running, unread = new Map<string, string>() } = { ...(pods?.ok && pods.value[0]) };
   const withoutShell = [...unread.keys()].filter((name) => unread.get(name) === noShell);
   const found = findWorkers({ ...source, withoutShell, running }, given.app !== undefined);
-  // A following pool keeps a container whose script hides a beat, as a sidecar.
-  const isSidecar = ({ startScript, container }: Process): boolean =>
-    given.follows && startScript !== undefined && !found.workers.some((each) => each.container === container);
-  const processes = { ...found, beats: found.beats.filter((each) => !isSidecar(each)) };
+  const processes = withoutSidecarBeats(found, given.follows);
   const connections = await readBrokers(call, given.connection);
   const drafts: PoolDraft[] = [];
   for (const draft of draftPools(processes, source.objects, given))

@@ -24,7 +24,7 @@ export interface Successors {
 
 /** Shells, init programs, and what scripts wait with. */
 const plumbing =
-  /^((a|ba|da|k|z)?sh|busybox|(tini|s6|runsv).*|(dumb|docker)-init|catatonit|supervisord|honcho|gosu|su|sudo|runuser|timeout|sleep|tail|tee|cat)$/;
+  /^((a|ba|da|k|z)?sh|(tini|s6|runsv).*|(dumb|docker)-init|catatonit|supervisord|honcho|gosu|su|sudo|runuser|timeout|sleep|tail|tee|cat)$/;
 
 /** `workers` are those of the pod, whose pools are checked by their queues. */
 export function lossesOf(
@@ -114,7 +114,8 @@ function programsOf(container: RunningContainer, workers: readonly Process[]): r
 /** Such as `nginx`, `manage.py` or `flower`. */
 function nameOf({ words }: RunningProcess): string {
   const [first = '', ...others] = words.map((word) => /[\w.-]+/.exec(posix.basename(word.replace(/ .*/s, '')))?.[0]);
-  const script = /^(python|pypy|node|ruby|perl)/.test(first) && others.find((word) => !/^-[^c]/.test(word ?? ''));
+  const script =
+    /^(python|pypy|node|ruby|perl|busybox)/.test(first) && others.find((word) => !/^-[^c]/.test(word ?? ''));
   const name = (script !== '-c' && script) || first.replace(/^-/, '');
   return (name === 'celery' && /\b(beat|worker|flower|events)\b/.exec(words.join(' '))?.[0]) || name;
 }
