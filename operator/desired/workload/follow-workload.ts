@@ -229,7 +229,7 @@ function specOf(own: WorkerPoolSpec, pod: PodSpec, worker: Container): WorkerPoo
     // The init container of an attached pod needs it too.
     ...defined({ imagePullPolicy: worker.imagePullPolicy }),
     enableServiceLinks: pod.enableServiceLinks !== false,
-    shareProcessNamespace: pod.shareProcessNamespace ?? needsSharedProcesses(pod, worker),
+    shareProcessNamespace: pod.shareProcessNamespace ?? needsSharedProcesses(pod, worker, isAttached(own)),
     // The container runtime's own /dev/shm has served this pod so far.
     ...(isAttached(own) && own.sharedMemory === undefined && { mountSharedMemory: false }),
     ...own,
@@ -247,7 +247,7 @@ function podChangesOf(own: WorkerPoolSpec, pod: FollowedPod['pod'], worker: Cont
     isCutShort && `running tasks get spec.drainTimeout (${own.drainTimeout}) to finish, instead of ${graceSeconds}s`,
     deviceChangeOf(own, worker),
     (own.shareProcessNamespace ?? pod.shareProcessNamespace) === undefined &&
-      needsSharedProcesses(pod, worker) &&
+      needsSharedProcesses(pod, worker, isAttached(own)) &&
       'the containers share their processes, so that a sidecar that ignores SIGTERM can be stopped; set ' +
         'spec.shareProcessNamespace: false if a container must be process 1',
     hidesSharedMemory(own, worker) &&

@@ -28,13 +28,15 @@ send TERM; sleep 2
 while :; do send KILL; for pause in 0 0.1 1; do send INT; sleep $pause; done; done) >/dev/null 2>&1 &`;
 }
 
-const shellProgram = /((^|\/)((ba|da|a)?sh|sleep|tail)|\.sh)$/;
+const plainProgram = /(^|\/)((ba|da|a)?sh|sleep|tail)$/;
 const interpreter = /(^|\/)(python[\d.]*|node)$/;
 const programOf = ({ command = [], args = [] }: Container): string => [...command, ...args][0] ?? '';
 
 /** As process 1, these programs ignore SIGTERM unless a script handles it. */
 function mayIgnoreSigterm(each: Container): boolean {
-  return each.restartPolicy === 'Always' && [shellProgram, interpreter].some((kind) => kind.test(programOf(each)));
+  return (
+    each.restartPolicy === 'Always' && [plainProgram, /\.sh$/, interpreter].some((kind) => kind.test(programOf(each)))
+  );
 }
 
 /** s6-overlay starts only as process 1, and a log that goes to `/proc/1/fd/1` would reach the pod's pause process. */
@@ -42,9 +44,20 @@ function needsProcessOne({ command, args, env }: Container): boolean {
   return /\["\/init"|"S6_\w+"|\/proc\/1\//.test(JSON.stringify([command, args, env]));
 }
 
-/** Whether a sidecar needs a shared process namespace to be stopped, and no container shows that it would break. */
-export function needsSharedProcesses({ initContainers = [] }: Pick<PodSpec, 'initContainers'>, worker: Container) {
-  return initContainers.some(mayIgnoreSigterm) && ![worker, ...initContainers].some(needsProcessOne);
+/**
+ * Whether a sidecar needs a shared process namespace to be stopped, and no container shows that it would break. An image's
+ * own entrypoint may be s6, so beside one only a sidecar that is sure to ignore SIGTERM counts.
+ */
+export function needsSharedProcesses(
+  { initContainers = [] }: Pick<PodSpec, 'initContainers'>,
+  worker: Container,
+  keepsCommand: boolean,
+): boolean {
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always');
+  const isKnown = (keepsCommand ? [worker, ...sidecars] : sidecars).every(({ command = [] }) => command.length > 0);
+  const counts = (each: Container): boolean =>
+    mayIgnoreSigterm(each) && (isKnown || plainProgram.test(programOf(each)));
+  return initContainers.some(counts) && ![worker, ...initContainers].some(needsProcessOne);
 }
 
 /** `built` has the pool's hook in its worker container, if that is attached. The hook returns after the drain. */

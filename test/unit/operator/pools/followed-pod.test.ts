@@ -191,6 +191,15 @@ describe('the containers of a followed pod', () => {
       expect(built({ ...given, spec: { celery: { pool: 'prefork' } } }).pod.shareProcessNamespace).toBe(false);
   });
 
+  test("share no processes for a Python sidecar beside an image's own entrypoint, which may be s6", () => {
+    const side = { name: 'side', ...commandOf('python export.py') };
+    const entrypoint = { command: undefined, args: ['celery', '-A', 'shop', 'worker'] };
+    const attachedSpec = { celery: { pool: 'prefork' } };
+    expect(built({ others: [side], spec: attachedSpec }).pod.shareProcessNamespace).toBe(true);
+    for (const given of [{ container: entrypoint, others: [side] }, { others: [side, { name: 'other' }] }])
+      expect(built({ ...given, spec: attachedSpec }).pod.shareProcessNamespace).toBe(false);
+  });
+
   test("keep their own resource claims, unless the pool has its own, and have none in the beat's pod", () => {
     const claims = [[{ name: 'gpus', request: 'small' }], [{ name: 'nic' }]];
     const given = {
