@@ -86,11 +86,14 @@ class BatchTask(Task):
             return [None] * size
         # Iterating over a table gives its columns, and the index of a pandas Series need not start at 0.
         is_array = bool(getattr(results, 'shape', ())) and not hasattr(results, 'columns')
-        is_list = is_array or isinstance(results, (list, tuple))
-        if not is_list or len(results) != size:
-            found = f'{len(results)} results' if is_list else f'a value of the type {type(results).__name__}'
-            raise BatchMismatch(f'{self.name} returned {found} for {size} items: return a list with one for each item')
-        return list(results)
+        is_list = is_array or isinstance(results, list)  # A tuple may be `labels, scores`.
+        if is_list and len(results) == size:
+            return list(results)
+        found = f'{len(results)} results' if is_list else f'a value of the type {type(results).__name__}'
+        error = BatchMismatch(f'{self.name} returned {found} for {size} items: return a list with one for each item')
+        if is_list:
+            raise error
+        return [error] * size  # No item is to blame, so a split would only repeat the function's effects.
 
 
 def _run_call(task: BatchTask, args: Any, kwargs: Any) -> Any:

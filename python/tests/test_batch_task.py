@@ -1,9 +1,10 @@
+from copy import deepcopy
 from types import SimpleNamespace
 
 import pytest
-from celery import Celery
+from celery import Celery, current_task, uuid
 from celery.app import trace
-from celery.exceptions import ImproperlyConfigured
+from celery.exceptions import Ignore, ImproperlyConfigured, MaxRetriesExceededError
 
 from arpeggio_celery import BatchTask
 from arpeggio_launcher.app_reports.app_description import describe
@@ -16,7 +17,7 @@ from arpeggio_launcher.user_app.sample_call import sample_call_of
 
 
 def task_of(function, **options):
-    app = Celery('batches', backend='cache+memory://', set_as_current=False)
+    app = Celery('batches', broker='memory://', backend='cache+memory://', set_as_current=False)
     function.__name__ = 'model'  # Celery makes no task of a lambda.
     options = {'base': BatchTask, 'batch_size': 64, **options}
     return app.task(name='model', shared=False, lazy=False, **options)(function)
@@ -35,18 +36,18 @@ def resolved(value):
     return value[0] if isinstance(value, tuple) else value
 
 
-def run_batch(function, items, **options):
+def run_batch(function, items, further=(), **options):
     """Returns the result or the error's name of each call, and the lists that the function got."""
     seen = []
 
-    def model(items):
+    def model(items, *further):
         seen.append(list(items))
-        return function(items)
+        return function(items, *further)
 
     task = task_of(model, **options)
     TaskLayers(FakeStore(None, None), None).apply_around_run(task, task.app)
     tracer = trace.build_tracer('model', task, app=task.app)
-    calls = [Call({'id': f'{id(seen)}-{at}', 'args': [each], 'kwargs': {}}, None) for at, each in enumerate(items)]
+    calls = [Call({'id': uuid(), 'args': [each, *deepcopy(further)], 'kwargs': {}}, None) for each in items]
     for call in calls:
         if isinstance(call.args[0], tuple):
             call.fields[GIVEN_VALUES_HEADER] = ['mark']
@@ -78,6 +79,60 @@ def test_bad_calls_in_a_row_are_not_taken_for_an_outage():
 def test_a_list_of_another_length_is_never_matched_to_the_calls():
     results, _ = run_batch(lambda items: [each for each in items if each], [1, 0, 2])
     assert results == [1, 'BatchMismatch', 2]
+
+
+@pytest.mark.parametrize('value', [{'saved': 2}, (['cat', 'dog'], [0.9, 0.8])])
+def test_a_value_that_is_no_list_fails_all_calls_and_the_function_does_not_run_again(value):
+    assert run_batch(lambda _: value, [1, 2]) == (['BatchMismatch'] * 2, [[1, 2]])
+
+
+@pytest.mark.parametrize('sent', [lambda item: item, lambda item: (item,)], ids=['inline', 'large'])
+def test_after_a_split_the_function_gets_the_arguments_as_they_were_sent(sent):
+    def changing(rows, options):
+        scale = options.pop('scale', 1)
+        numbers = [row.pop() for row in rows]
+        return [scale // each for each in numbers]
+
+    results, _ = run_batch(changing, [sent([3, each]) for each in (1, 2, 0, 5)], [{'scale': 10}])
+    assert results == [10, 5, 'ZeroDivisionError', 2]
+
+
+def test_a_retry_with_new_arguments_gives_no_call_the_item_of_another():
+    sent = []
+
+    def falling_back(items):
+        raise current_task.retry(args=[items[0], 'small'])
+
+    run_batch(falling_back, [1, 2], apply_async=lambda _task, args, *_, **__: sent.append(list(args)))
+    assert sent == [[1, 'small'], [2, 'small']]
+
+
+@pytest.mark.parametrize(('cause', 'outcome'), [(KeyError(), 'KeyError'), (None, 'default')])
+def test_a_retry_with_none_left_raises_in_the_function_and_only_for_the_bad_call(cause, outcome):
+    def retrying(items):
+        try:
+            return items if all(items) else current_task.retry(exc=cause)
+        except MaxRetriesExceededError:
+            return ['default'] * len(items)
+
+    assert run_batch(retrying, [1, 0, 2], max_retries=0)[0] == [1, outcome, 2]
+
+
+def test_a_final_state_that_the_function_stores_for_a_bad_item_reaches_no_other_call():
+    failed = set()
+
+    class Watched(BatchTask):
+        def update_state(self, *_, **__):
+            failed.add(self.request.args[0])
+
+    def failing(items):
+        if all(items):
+            return items
+        current_task.update_state(state='FAILURE')
+        raise Ignore
+
+    run_batch(failing, [1, 0, 2], base=Watched)
+    assert failed == {0}
 
 
 def test_no_call_gets_a_column_of_a_table_as_its_result():
@@ -162,7 +217,7 @@ def key_of(args=(1,), kwargs=None, **headers):
 @pytest.mark.parametrize(
     'call',
     [
-        {'args': (2,)},
+        {'args': (2,), 'retries': 0},
         {'args': (), 'kwargs': {'items': 2}},
         {'traceparent': 'a', 'stamps': {}, 'tenant': None, 'x_region': 'eu'},
         {'baggage': 'sentry-trace_id=1', 'headers': {'sentry-trace': 'a'}},
@@ -176,6 +231,7 @@ def test_items_and_tracing_do_not_keep_calls_apart(call):
     ('one', 'other'),
     [
         ({'args': (1, 1)}, {'args': (1, True)}),
+        ({'retries': 0}, {'retries': 1}),
         ({'tenant': 'a'}, {'tenant': 'b'}),
         ({'stamps': {'group': 'a'}}, {}),
         ({'baggage': 'sentry-trace_id=1,user.id=7'}, {'baggage': 'sentry-trace_id=1,user.id=8'}),

@@ -34,7 +34,8 @@ def batch_key_of(request: Request) -> Hashable:
         further = pickle.dumps((list(args), sorted(kwargs.items()), headers)) if args or kwargs or headers else b''
     except Exception:  # A call without an item fails by itself.
         return None
-    return task.name, request.delivery_info['routing_key'], tuple(request.time_limits), further
+    retries = fields.get('retries', 0)
+    return task.name, request.delivery_info['routing_key'], tuple(request.time_limits), retries, further
 
 
 def _compared(name: str, value: Any, across: tuple[str, ...]) -> Iterator[tuple[str, str]]:

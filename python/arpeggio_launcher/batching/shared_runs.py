@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import functools
 import itertools
+import pickle
 import time
 from typing import Any, Callable, Iterable
 
@@ -31,7 +32,7 @@ METHODS_OF_ONE_CALL = ('retry', 'replace', 'add_to_chord', 'update_state')
 
 
 class RetryEach(Retry):
-    """Stands for `self.retry` in a batch. Each call is retried by itself, with its own count."""
+    """Stands for `self.retry` in a batch. Each call is retried by itself."""
 
     send: Callable[[], Any]
 
@@ -146,6 +147,10 @@ class SharedRuns:
         item, args, kwargs = task.arpeggio_split(args, kwargs)
         items = [item, *self._other_items(batch)]
         batch.is_shared = len(items) > 1
+        if batch.is_shared:  # The function may change what it gets, and then run again. `__call__` may add arguments.
+            sent = {id(each) for each in (item, *request.args, *request.kwargs.values())}
+            items[0], *args = (_copy(each) if id(each) in sent else each for each in (item, *args))
+            kwargs = {name: _copy(each) if id(each) in sent else each for name, each in kwargs.items()}
         try:
             if batch.is_shared and task.track_started and not task.ignore_result:
                 task.update_state(state=states.STARTED, meta={'hostname': request.hostname})
@@ -163,7 +168,7 @@ class SharedRuns:
     def _other_items(self, batch: Batch) -> list[Any]:
         items = []
         for call in batch.part[1:]:
-            args, kwargs = call.args, call.fields['kwargs']
+            args, kwargs = _copy((call.args, call.fields['kwargs']))
             try:
                 if GIVEN_VALUES_HEADER in call.fields:
                     args, kwargs = self._arguments.resolve(call.context, args, kwargs)
@@ -205,14 +210,14 @@ class SharedRuns:
         batch, _ = self._traced.get(id(task.request.args), (None, None))
         if not (batch and batch.is_shared):
             return method(*args, **kwargs)
+        if _needs_own_run(task, batch.part, name, args, kwargs):
+            raise NeedsOwnRun(f'{task.name} has called self.{name} for a batch, so its calls run one by one')
         if name == 'retry':
             retry = RetryEach()
             retry.send = functools.partial(method, *args, **kwargs)
             if kwargs.get('throw', True):
                 raise retry
             return retry
-        if name != 'update_state':
-            raise NeedsOwnRun(f'{task.name} has called self.{name} for a batch, so its calls run one by one')
         if (args[0] if args else kwargs.get('task_id')) not in (None, task.request.id):
             return method(*args, **kwargs)
         kwargs.pop('task_id', None)
@@ -223,6 +228,23 @@ class SharedRuns:
             finally:
                 task.pop_request()
         return method(None, *args[1:], **kwargs)
+
+
+def _needs_own_run(task: Task, calls: list[Call], method: str, args: Any, kwargs: Any) -> bool:
+    if method == 'update_state':  # A client that waits would take a final state for its outcome.
+        return (args[1] if len(args) > 1 else kwargs.get('state')) in states.READY_STATES
+    if method != 'retry' or args or kwargs.get('args') or (kwargs.get('kwargs') and not all(c.args for c in calls)):
+        return True  # New arguments of a retry have the item of one call.
+    # With no retry left, `retry` raises an error. The calls of a batch have equal counts.
+    limit = task.max_retries if kwargs.get('max_retries') is None else kwargs['max_retries']
+    return limit is not None and task.request.retries >= limit
+
+
+def _copy(value: Any) -> Any:
+    try:
+        return pickle.loads(pickle.dumps(value))
+    except (pickle.PickleError, TypeError, AttributeError):  # The app's own serializer can give any object.
+        return value
 
 
 def _split(batch: Batch, size: int) -> None:

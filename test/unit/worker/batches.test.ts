@@ -157,6 +157,7 @@ describe('a TypeScript worker with a task that has `batchSize`', () => {
     { why: 'different further arguments', isShared: false, of: (item) => ({ argsText: json([item, item]) }) },
     { why: 'different named arguments', isShared: false, of: (item) => ({ kwargsText: json({ _unit: item }) }) },
     { why: 'different time limits', isShared: false, of: (item) => ({ timelimit: [60 + item, null] }) },
+    { why: 'different numbers of retries', isShared: false, of: (retries) => ({ retries }) },
     { why: '`onLost: Fail`', isShared: false, of: () => headersOf({ arpeggio_on_lost: 'Fail' }) },
   ])('joins only calls that may share a batch: $why', async ({ isShared, of, batchAcross }) => {
     const { send, ends, runs } = open({ batchSize: 4, batchAcross });
@@ -248,13 +249,40 @@ describe('in a batch of single calls', () => {
     expect(await ends(range(4))).toEqual([0, 'BatchMismatch', 2, 3]);
   });
 
-  test('`retry` is not split, and each call counts its own retries', async () => {
+  test('a value that is no list fails all calls, and the function does not run again', async () => {
+    const { send, ends, runs } = open({ batchSize: 4 }, (items) => ({ saved: items.length }));
+    await send(range(4));
+    expect([await ends(range(4)), runs]).toEqual([range(4).map(() => 'BatchMismatch'), [range(4)]]);
+  });
+
+  test('`retry` is not split', async () => {
     const { send, ends, runs } = open({ batchSize: 4, maxRetries: 1 }, (items) =>
       runs.length === 1 ? current().retry({ countdown: 0 }) : items,
     );
-    await send(range(3), (item) => ({ retries: item === 1 ? 1 : 0 }));
-    expect(await ends(range(3))).toEqual([0, 'MaxRetriesExceededError', 2]);
-    expect(runs.flat()).toEqual([0, 1, 2, 0, 2]);
+    await send(range(3));
+    expect(await ends(range(3))).toEqual(range(3));
+    expect(runs.flat()).toEqual([0, 1, 2, 0, 1, 2]);
+  });
+
+  test('`retry` with no retry left fails only the bad call', async () => {
+    const { send, ends } = open({ batchSize: 4, maxRetries: 1 }, (items) =>
+      items.includes(1) ? current().retry({ error: new RangeError('bad') }) : items,
+    );
+    await send(range(3), () => ({ retries: 1 }));
+    expect(await ends(range(3))).toEqual([0, 'RangeError', 2]);
+  });
+
+  test('a final state that the function stores for a bad item reaches no other call', async () => {
+    const seen: unknown[] = [];
+    const { send, ends, read } = open({ batchSize: 4 }, async (items) => {
+      if (!items.includes(0)) return items;
+      await current().updateState('FAILURE', { exc_type: 'Bad' });
+      seen.push(...(await read([1])));
+      throw new Ignore();
+    });
+    await send(range(2));
+    expect(await ends(range(2))).toEqual(['Bad', 1]);
+    expect(seen).not.toContain('Bad');
   });
 
   test.each([

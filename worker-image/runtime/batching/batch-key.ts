@@ -13,7 +13,7 @@ import type { Batching } from '../../tasks/task-options.ts';
  * have broken the worker of its last batch.
  */
 export function batchKeyOf(delivery: Delivery, message: TaskMessage, batching: Batching): string | undefined {
-  const { task, headers, stamps, redelivered, timelimit } = message;
+  const { task, headers, stamps, redelivered, timelimit, retries } = message;
   if (redelivered || delivery.suspicion !== undefined || [onLostHeader, streamHeader].some((name) => headers.has(name)))
     return undefined;
   if (decodeString(headers.get(batchHeader)) === task) return undefined;
@@ -23,7 +23,7 @@ export function batchKeyOf(delivery: Delivery, message: TaskMessage, batching: B
   const run = headers.has(referenceArgumentsHeader) ? decodeString(headers.get(keyHeader))?.split('/')[0] : undefined;
   const all = stamps === '{}' ? headers : new Map(headers).set('stamps', stamps);
   const compared = all.size === 0 ? [] : applicationHeadersOf(all, batching.across).map((each) => JSON.stringify(each));
-  return JSON.stringify([task, delivery.queue, timelimit, run, further, compared.sort()]);
+  return JSON.stringify([task, delivery.queue, timelimit, retries, run, further, compared.sort()]);
 }
 
 /** Undefined for a call without an item, which fails by itself. */

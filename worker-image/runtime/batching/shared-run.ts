@@ -1,5 +1,6 @@
 // Runs the function of a task with `batchSize` for the calls of one batch, and halves the batch until a bad call fails
 // alone. Everything else treats each call by itself. `batching/shared_runs.py` of the launcher has the same rules.
+import { readyStatuses } from '#core/celery/results/result-meta.ts';
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import { formatLogLine } from '../../logs/format-log-line.ts';
@@ -144,6 +145,8 @@ function supportOf(first: Member, part: readonly Member[], execution: TaskExecut
     begin: () => (needsPreparing(first.call) ? undefined : execution.begin()),
     hasValues: () => execution.begin(),
     updateState: async (state, metaText) => {
+      // A client that waits would take a final state for its outcome. The bad call stores it when it runs alone.
+      if (part.length > 1 && readyStatuses.has(state)) return;
       await Promise.all(part.map(({ support }) => support.updateState(state, metaText)));
     },
     log(level, text, fields) {

@@ -15,7 +15,10 @@ export function resultsOfBatch(returned: unknown, count: number, task: string): 
   const results = isList ? [...(returned as Iterable<unknown>)] : undefined;
   if (results?.length === count) return results;
   const found = results === undefined ? `a value of the type ${typeof returned}` : `${results.length} results`;
-  throw new BatchMismatch(`${task} returned ${found} for ${count} items: return a list with one for each item`);
+  const error = new BatchMismatch(`${task} returned ${found} for ${count} items: return a list with one for each item`);
+  if (isList) throw error;
+  // No item is to blame, so a split would only repeat the function's effects.
+  return Array.from({ length: count }, () => error);
 }
 
 /** The batch of a map is one call, which an error in place of any result fails. */

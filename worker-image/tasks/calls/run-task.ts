@@ -97,10 +97,15 @@ function outcomeOfResults(returned: unknown, task: RegisteredTask, calls: readon
   return lone !== undefined && calls[0]?.others === undefined ? lone : batchOutcomeOf(outcomes, false);
 }
 
-/** A request to run again holds for the whole batch. Each call counts its own retries. */
+/** A request to run again holds for the whole batch. With no retry left, it is a failure like any other. */
 function outcomeOfThrownBatch(error: unknown, task: RegisteredTask, call: PreparedCall): BatchOutcome {
   const outcomes = [call, ...(call.others ?? [])].map(({ request }) => outcomeOfThrown(error, task, request));
-  return batchOutcomeOf(outcomes, !(error instanceof RetryRequest || (error instanceof Reject && error.requeue)));
+  const [first] = outcomes;
+  const isRetry = first?.kind === 'Retried' && call.request.retries < (first.maxRetries ?? Infinity);
+  return batchOutcomeOf(
+    outcomes,
+    !((error instanceof RetryRequest && isRetry) || (error instanceof Reject && error.requeue)),
+  );
 }
 
 function batchOutcomeOf(calls: readonly CallOutcome[], maySplit: boolean): BatchOutcome {
