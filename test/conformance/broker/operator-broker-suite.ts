@@ -115,6 +115,16 @@ export function operatorBrokerSuite({ secret, client: openClient, prefixKey, tra
       expect([await dead.count(), await dead.find(mark)]).toEqual([2, undefined]);
     });
 
+    test.each([17, 33])('are found at position %i while an older one is being removed', async (position) => {
+      const { dead, bury } = await queueOf();
+      for (let at = 1; at <= position; at++) await bury(`letter ${at}`);
+      const oldest = (await dead.find(await markOf(dead, 1)))!;
+      const last = await markOf(dead, position);
+      // The removal reaches Redis between the first two reads of the search.
+      const [found] = await Promise.all([dead.find(last), Promise.resolve().then(() => oldest.remove())]);
+      expect(found?.entry.mark).toBe(last);
+    });
+
     test('return to their queue only once, even if a resend is requested twice', async () => {
       const { broker, queue, waiting, dead, bury } = await queueOf();
       await bury('a');

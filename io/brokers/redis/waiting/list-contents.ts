@@ -39,12 +39,13 @@ export async function findEntry(
 ): Promise<{ readonly entry: ListEntry | undefined; readonly count: number }> {
   for (let count = 0; ;) {
     // The first batch is small, because a caller that removes all entries in order finds each among the oldest.
-    const maxEntries = count === 0 ? concurrentRemovals : ENTRY_BATCH_SIZE;
+    const maxEntries = count === 0 ? 2 * concurrentRemovals : ENTRY_BATCH_SIZE;
     const entries = await readEntries(client, list, { passed: count, most: maxEntries });
     if (entries.length === 0) return { entry: undefined, count };
     const at = entries.findIndex((each) => each.mark === mark);
     if (at !== -1) return { entry: entries[at], count: count + at + 1 };
-    count += entries.length;
+    // Batches overlap, because concurrent removals shift the list, and a miss would cost a scan of all of it.
+    count += entries.length > concurrentRemovals ? entries.length - concurrentRemovals : entries.length;
   }
 }
 
@@ -63,7 +64,7 @@ export async function takeEntry(
     args = [],
   }: { readonly script: RedisScript; readonly keys: readonly string[]; readonly args?: readonly string[] },
 ): Promise<boolean> {
-  for (let passed = 0; ; passed += ENTRY_BATCH_SIZE) {
+  for (let passed = 0; ; passed += ENTRY_BATCH_SIZE - concurrentRemovals) {
     const call = script.run(client, [list, ...keys], [passed, ENTRY_BATCH_SIZE, mark, ...args]);
     const found = await withBrokerErrors(call);
     if (found !== 0) return found === 1;
