@@ -34,7 +34,8 @@ function compare({ command = ['/start'], old = worker(), own = worker(), ofPool 
 
 test.each<[string, Sides]>([
   ['they spell the app differently', { own: worker('', 7, celery.replace('shop', 'shop.celery:app')) }],
-  ['both have the same name', { old: named, own: named, spec: attached }],
+  ['both have the same name', { old: named, own: named }],
+  ['the same command chooses a random name', { old: named, own: worker('', 7, `${celery} -n a1@%h`), spec: attached }],
   ['the user accepts another name', { old: named, accepted: ['hostname'] }],
   ['only values differ', { old: worker('TOKEN=a'), own: worker('TOKEN=b') }],
   ['the pool asks for another user', { own: worker('', 8), spec: { runAsUser: 8 } }],

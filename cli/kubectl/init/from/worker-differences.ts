@@ -20,7 +20,7 @@ interface Side {
   readonly process: RunningProcess;
 }
 
-const keepCommand = 'follow the workload without celery.app';
+const keepCommand = 'follow the workload without celery.app (only if it starts one worker)';
 
 /** Each sentence follows the name of the pool. What is not known is a difference. */
 export function differencesOf(
@@ -36,12 +36,11 @@ export function differencesOf(
   const own = workerIn(read.value, process);
   if (own === undefined) return ["was not compared: its pod shows no process like the old worker's"];
   const runsSameCommand = isAttached(spec) && spec.workloadRef?.name === worker.workload.metadata.name;
-  const { user } = own.process;
   return [
     aboutApp(app, own.app, runsSameCommand),
-    !accepted.includes('hostname') && aboutNodeName({ container, process, command }, own),
-    ![process.user, spec.runAsUser].includes(user) &&
-      `runs as user ${user}, and the old worker as ${process.user}: set runAsUser to the user that you want, or ${keepCommand}`,
+    // The same command may choose another name at each start.
+    !(runsSameCommand || accepted.includes('hostname')) && aboutNodeName({ container, process, command }, own),
+    aboutUser(process.user, own.process.user, spec),
     ...aboutVariables({ container, process }, own, spec, runsSameCommand || startsCeleryDirectly(worker)),
   ].filter((each) => each !== false);
 }
@@ -61,6 +60,11 @@ function aboutNodeName(...sides: readonly Running[]): string | false {
   return (
     differ && `shows the app the name ${own}, and the old worker ${old}: ${keepCommand}, or give --accept hostname`
   );
+}
+
+function aboutUser(old: number, own: number, { runAsUser }: WorkerPoolSpec): string | false {
+  const advice = `set runAsUser to the user that you want, or ${keepCommand}`;
+  return ![old, runAsUser].includes(own) && `runs as user ${own}, and the old worker as ${old}: ${advice}`;
 }
 
 function aboutApp(old: string | undefined, own: string | undefined, runsSameCommand: boolean): string | false {
