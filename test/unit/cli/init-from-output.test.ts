@@ -295,3 +295,20 @@ test('`kubectl arpeggio init --from` guesses one process for a worker with a GPU
   const { pool } = await converted(deployment({ resources: { limits: { 'nvidia.com/gpu': 1 } } }));
   expect(pool).toMatchObject({ concurrency: 1 });
 });
+
+test.each([
+  [{ app: 'shop' }, 2],
+  [{ app: 'blog' }, undefined],
+  [undefined, undefined],
+])('for a Service with the selector %j, `init --follow` suggests minReplicas: %s', (selector, minReplicas) => {
+  const spec = { replicas: 2, template: { metadata: { labels: { app: 'shop' } } } };
+  const service = { kind: 'Service', metadata: { name: 'site' }, spec: { selector } };
+  const [, section] = scalingSection(
+    { spec } as unknown as Workload,
+    [service as unknown as SourceObject],
+    true,
+    undefined,
+  ).value;
+  expect(section?.suggested).toEqual({ autoscaling: { policy: 'Adaptive', minReplicas, maxReplicas: 2 } });
+  expect(section?.comments?.join().includes('site')).toBe(minReplicas !== undefined);
+});

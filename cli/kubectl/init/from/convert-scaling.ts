@@ -4,7 +4,7 @@ import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { convertCronTrigger } from './convert-cron-triggers.ts';
 import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
-import { titleOf, type Fields, type SourceObject, type Workload } from './workload.ts';
+import { selects, titleOf, type Fields, type SourceObject, type Workload } from './workload.ts';
 
 /** A ScaledObject comes first, because KEDA creates a HorizontalPodAutoscaler for it. */
 export function scalerOf(workload: Workload, objects: readonly SourceObject[]): SourceObject | undefined {
@@ -26,18 +26,28 @@ export function scalingSection(
   const scaler = scalerOf(workload, objects);
   // A followed Deployment is kept at zero.
   const replicas = Math.max(isFollowed ? 1 : 0, workload.spec.replicas);
+  const service = isFollowed ? objects.find((each) => isServiceOf(workload, each)) : undefined;
+  const serves = service && `${titleOf(service)} will select the pool's pods, so the pool must not scale to zero.`;
+  const range = { ...(service && { minReplicas: replicas }), maxReplicas: Math.max(1, replicas) };
   if (scaler === undefined)
     return {
       value: [
         { fields: { replicas } },
         {
-          comments: ['To scale with the queues, replace replicas with:'],
-          suggested: { autoscaling: { policy: 'Adaptive', maxReplicas: Math.max(1, replicas) } },
+          comments: [...(serves ? [serves] : []), 'To scale with the queues, replace replicas with:'],
+          suggested: { autoscaling: { policy: 'Adaptive', ...range } },
         },
       ],
       notices: replicas > workload.spec.replicas ? morePodsNotices(rateLimit) : [],
     };
   return rangeOf(scaler, rateLimit);
+}
+
+function isServiceOf({ spec: { template } }: Workload, { kind, spec }: SourceObject): boolean {
+  const matchLabels = fieldsOf(spec['selector']);
+  return (
+    kind === 'Service' && Object.keys(matchLabels).length > 0 && selects({ matchLabels }, template.metadata.labels)
+  );
 }
 
 function morePodsNotices(rateLimit: string | undefined): readonly Notice[] {
