@@ -324,8 +324,9 @@ function commandChangeOf({ command = [], args = [] }: Container, own: WorkerPool
 }
 
 function whyReplaced(name: string, own: WorkerPoolSpec): string | undefined {
-  // The start script may need these. The launcher replaces them in the worker.
-  if (isAttached(own) && [...celeryVariables, 'CELERY_WORKER_BEAT'].includes(name)) return undefined;
+  // The start script may need these. The launcher replaces or applies them in the worker.
+  const kept = [...celeryVariables, 'CELERY_WORKER_BEAT', 'CELERY_WORKER_AUTOSCALE'];
+  if (isAttached(own) && kept.includes(name)) return undefined;
   return whyLauncherReplaces(name, own);
 }
 

@@ -51,10 +51,11 @@ def attach(
         ours = {
             'queues': pod.queues,
             'concurrency': pod.slots,
+            'autoscale': _autoscale_of(pod, options),
             'prefetch_multiplier': pod.prefetch,
             'without_gossip': True,
         }
-        init(**{**options, **dict.fromkeys(('exclude_queues', 'autoscale', 'beat', 'purge')), **ours})
+        init(**{**options, **dict.fromkeys(('exclude_queues', 'beat', 'purge')), **ours})
         if app.conf.worker_direct:  # Clients know this name from events and replies.
             app.amqp.queues.select_add(worker_direct(pod.node_name))
         worker.start = _closing(stack.pop_all())(worker.start)
@@ -86,10 +87,23 @@ def _pod_for(app: Celery, options: dict[str, Any]) -> Pod:
 
 def _concurrency_of(app: Celery, options: dict[str, Any]) -> int:
     """0 where Celery would count the node's CPUs."""
-    autoscale = options.get('autoscale') or [None]
-    most = autoscale.partition(',')[0] if isinstance(autoscale, str) else autoscale[0]
-    given = str(most or options.get('concurrency') or app.conf.worker_concurrency)
+    given = str(_range_of(options)[0] or options.get('concurrency') or app.conf.worker_concurrency)
     return int(given) if given.isdigit() else 0
+
+
+def _autoscale_of(pod: Pod, options: dict[str, Any]) -> tuple[int, int] | None:
+    """One process stays, so that a ready pod has loaded the app. Processes that have their own GPUs all stay."""
+    most, least = _range_of(options)
+    if not most or pod.pool_type != 'prefork' or pod.options.get('devices'):
+        return None
+    return pod.slots, min(pod.slots, max(1, least))
+
+
+def _range_of(options: dict[str, Any]) -> tuple[int, int]:
+    """The maximum and the minimum of `--autoscale`, or zeros."""
+    given = options.get('autoscale') or (0, 0)
+    most, least = given.partition(',')[::2] if isinstance(given, str) else given
+    return int(most or 0), int(least or 0)
 
 
 @contextlib.contextmanager

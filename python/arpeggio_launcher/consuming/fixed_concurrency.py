@@ -11,4 +11,5 @@ REFUSAL = 'the WorkerPool controls this setting for all of its workers: change s
 
 
 def refuse_resizing(handle: Callable[..., Any], node: Node, method: str, arguments: object = None) -> Any:
-    return {'error': REFUSAL} if method in ('pool_grow', 'pool_shrink') else handle(node, method, arguments)
+    resizes = method in ('pool_grow', 'pool_shrink', 'autoscale')
+    return {'error': REFUSAL} if resizes else handle(node, method, arguments)

@@ -195,6 +195,8 @@ def _by_other_means(pod: Pod, servers: Servers) -> dict[str, Any]:
         'worker_enable_soft_shutdown_on_idle': None,
         'beat_schedule_filename': None,
     }
+    if pod.command_options and pod.command_options.get('autoscale'):
+        del settings['worker_autoscaler']
     if servers.is_rabbitmq:
         settings.update(control_queue_exclusive=True, control_queue_durable=False)
     return settings

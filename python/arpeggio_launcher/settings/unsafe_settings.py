@@ -73,7 +73,8 @@ def _first_names(found: dict[str, Collection[str]]) -> dict[str, list[str]]:
 
 def _refused_options(worker: WorkController, pod: Pod) -> list[str]:
     """The API server sees neither joined options, as in `-EB`, nor variables such as `CELERY_WORKER_BEAT`."""
-    given = {name: worker.options.get(name) for name in ('beat', 'purge', 'autoscale')}
+    given = {name: worker.options.get(name) for name in ('beat', 'purge')}
+    given['autoscale'] = pod.command_options is None and worker.options.get('autoscale')
     given['exclude-queues'] = set(pod.queues) - set(worker.app.amqp.queues.consume_from)
     given['concurrency'] = worker.concurrency != pod.slots
     return [f'--{name}' for name, value in given.items() if value]

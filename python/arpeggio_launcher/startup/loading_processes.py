@@ -80,7 +80,8 @@ class LoadingProcesses:
         ]
 
     def start_process(self, create: Callable[..., BaseProcess], pool: Any, index: int) -> BaseProcess:
-        deaths = self._count_death(pool, index) if index in self._loads else 0
+        has_died = index in self._loads and not self._loads[index].process._controlled_termination
+        deaths = self._count_death(pool, index) if has_died else 0
         self._backoff_seconds = min(2**deaths, MAX_BACKOFF_SECONDS) if deaths >= MAX_DEATHS else 0
         process = create(pool, index)
         self._loads[index] = Load(process, time.time(), deaths)

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -25,9 +25,9 @@ async function startPod(script: string, tasks: readonly string[], options: Parti
   const connection = { ...server.connection(count), keyPrefix: '', resultKeyPrefix: '' };
   const broker = server.client({ db: Number(new URL(connection.broker).pathname.slice(1)) });
   const notes = server.client();
-  const send = (task: string) => {
+  const send = (task: string, suffix = '') => {
     const texts = { argsText: '[]' as JsonText, kwargsText: '{}' as JsonText };
-    const id = `${name}-${task}`;
+    const id = `${name}-${task}${suffix}`;
     return broker.lpush('celery', encodeTaskMessage({ id, task, ...texts, queue: 'celery', deliveryTag: id }));
   };
   for (const task of tasks) await send(task);
@@ -42,6 +42,8 @@ async function startPod(script: string, tasks: readonly string[], options: Parti
     waiting: () => broker.llen('celery'),
     read: (key: string) => notes.get(`${key}:${name}`),
     devices: () => notes.smembers(`devices:${name}`),
+    pids: () => notes.smembers(`pids:${name}`),
+    close: () => notes.del(`open:${name}`),
     open: () => notes.set(`open:${name}`, 1),
     lease: async () => JSON.parse((await broker.get(`arp:w:${name}.1`)) ?? '{}') as unknown,
     async note(): Promise<unknown> {
@@ -85,6 +87,36 @@ test.each(['worker_main', 'Worker'])(
     const pod = await startPod(`"$0" shop.py ${way}`, ['note']);
     expect(await pod.note()).toMatchObject({ acksLate: true, pythonPath: null });
     await poll(pod.lease).toMatchObject({ slots: 3 });
+  },
+);
+
+test.each<Partial<LaunchOptions>>([{}, ...inFullRun({ release: '5.2.7', pythonVersion: OLDEST_PYTHON } as const)])(
+  'a worker with --autoscale grows to its slots under a backlog, shrinks when idle, and drains (%o)',
+  async (options) => {
+    const script = `AUTOSCALE_KEEPALIVE=0.5 ${worker} --autoscale=3,1`;
+    const pod = await startPod(script, ['note'], options);
+    await pod.note();
+    const processes = () => pod.pids().then((pids) => pids.filter((pid) => existsSync(`/proc/${pid}`)).length);
+    expect(await pod.pids()).toHaveLength(1);
+    for (const round of [1, 2]) {
+      await pod.close();
+      for (const each of [1, 2, 3, 4]) await pod.send('wait', `${round}-${each}`);
+      await poll(() => pod.read('begun')).toBe(`${4 * round - 1}`);
+      expect([await processes(), await pod.waiting()]).toEqual([3, 1]);
+      if (round === 2) break;
+      await pod.open();
+      await poll(() => pod.read('ended')).toBe('4');
+      await poll(processes).toBe(1);
+    }
+    await poll(pod.lease).toMatchObject({ slots: 3 });
+    expect(JSON.stringify(await pod.lease())).not.toContain('OptionRefused');
+    expect(await pod.probe()).toBe(true);
+    const stopped = pod.preStop();
+    await poll(() => pod.output()).toContain('Warm shutdown');
+    await pod.open();
+    await stopped;
+    expect([await pod.read('begun'), await pod.read('ended'), await pod.waiting()]).toEqual(['7', '7', 1]);
+    expect(pod.output()).not.toMatch(/ERROR|WorkerLost|died/);
   },
 );
 

@@ -43,7 +43,8 @@ def note():
 
 
 @signals.worker_process_init.connect
-def note_devices(**_):
+def note_process(**_):
+    notes.sadd(f'pids:{name}', os.getpid())
     notes.sadd(f'devices:{name}', os.environ.get('CUDA_VISIBLE_DEVICES', 'all'))
 
 

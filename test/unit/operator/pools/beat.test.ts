@@ -53,9 +53,9 @@ describe("the beat pod of a pool that runs its Deployment's own command", () => 
     return withAttachedBeat(desired, objectsOf(all).pool, { selectors, isStandby: false }).spec.template;
   }
 
-  test('keeps the command and CELERY_WORKER_BEAT, and has no GPU in any container', () => {
+  test('keeps the command, CELERY_WORKER_BEAT and CELERY_WORKER_AUTOSCALE, and has no GPU in any container', () => {
     const resources = { limits: { 'nvidia.com/gpu': 1 } };
-    const env = [{ name: 'CELERY_WORKER_BEAT', value: '1' }];
+    const env = ['CELERY_WORKER_BEAT', 'CELERY_WORKER_AUTOSCALE'].map((name) => ({ name, value: '1' }));
     const others = [{ name: 'model', resources }, { name: 'proxy' }];
     const { spec } = attached({ container: { resources, env }, others });
     expect(spec?.containers).toMatchObject([
