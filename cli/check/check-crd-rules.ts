@@ -30,8 +30,7 @@ const programs = new Map<string, ReturnType<typeof celEnvironment.parse>>();
  * applied. Rules that need `oldSelf` are skipped, because there is no old object here.
  */
 export function findRuleViolations(schema: z.ZodType, value: unknown, path: string): readonly RuleViolation[] {
-  const openApi = openApiSchemas.get(schema) ?? toOpenApiSchema(schema);
-  openApiSchemas.set(schema, openApi);
+  const openApi = openApiSchemas.getOrInsertComputed(schema, () => toOpenApiSchema(schema));
   return rulesAt(openApi, value, path);
 }
 
@@ -74,8 +73,7 @@ function rulesWithin(schema: OpenApiSchema, value: unknown, path: string): reado
 /** A rule that cannot be evaluated here counts as satisfied. */
 function isSatisfied(rule: string, self: unknown): boolean {
   try {
-    const program = programs.get(rule) ?? celEnvironment.parse(rule);
-    programs.set(rule, program);
+    const program = programs.getOrInsertComputed(rule, () => celEnvironment.parse(rule));
     return program({ self }) !== false;
   } catch {
     return true;

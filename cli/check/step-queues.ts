@@ -75,9 +75,7 @@ export class StepQueues {
   }
 
   #getNamespace(namespace: string): Namespace {
-    const known = this.#namespaces.get(namespace) ?? this.#buildNamespace(namespace);
-    this.#namespaces.set(namespace, known);
-    return known;
+    return this.#namespaces.getOrInsertComputed(namespace, () => this.#buildNamespace(namespace));
   }
 
   /** An object without a namespace matches any namespace. */

@@ -14,8 +14,7 @@ const lineStarts = new WeakMap<WithText, readonly number[]>();
 
 /** Finds the position by binary search in the line starts, which are cached for each file. */
 export function positionIn(file: WithText, offset: number): Position {
-  const starts = lineStarts.get(file) ?? startsOf(file.text);
-  lineStarts.set(file, starts);
+  const starts = lineStarts.getOrInsertComputed(file, () => startsOf(file.text));
   let line = 0;
   let after = starts.length;
   while (after - line > 1) {

@@ -45,8 +45,7 @@ export class ListedWorkflows {
   inNamespace(namespace: string): Promise<WorkflowListing> {
     const nowMs = performance.now();
     for (const [key, { atMs }] of this.#cache) if (nowMs - atMs > CACHE_TTL_MS) this.#cache.delete(key);
-    const known = this.#cache.get(namespace) ?? { atMs: nowMs, listed: this.#read(namespace) };
-    this.#cache.set(namespace, known);
+    const known = this.#cache.getOrInsertComputed(namespace, () => ({ atMs: nowMs, listed: this.#read(namespace) }));
     // A failure is not cached, so the next caller tries again.
     known.listed.catch(() => this.#cache.delete(namespace));
     return known.listed;

@@ -84,11 +84,9 @@ export class TaskDetailsLoader {
   }
 
   #routesIn(namespace: string): Promise<RouteTable> {
-    const routes =
-      this.#routes.get(namespace) ??
-      this.#gateway.list(namespace).then((queues) => buildRouteTable(queues.map(routedQueueOf)));
-    this.#routes.set(namespace, routes);
-    return routes;
+    return this.#routes.getOrInsertComputed(namespace, () =>
+      this.#gateway.list(namespace).then((queues) => buildRouteTable(queues.map(routedQueueOf))),
+    );
   }
 }
 

@@ -32,8 +32,7 @@ export class CanvasRunCounts {
   /** Returns the queue's counts. A recount also starts deleting the finished Workflows beyond `maxFinished`. */
   async of(queue: TaskQueue): Promise<QueueRunCounts> {
     const key = keyOf(queue);
-    const counting = this.#workflowCounts.get(key) ?? this.#countWorkflows(queue);
-    this.#workflowCounts.set(key, counting);
+    const counting = this.#workflowCounts.getOrInsertComputed(key, () => this.#countWorkflows(queue));
     const objects = await counting.catch((error: unknown) => {
       this.recount(key);
       throw error;
@@ -133,8 +132,7 @@ class KnownWorkflows {
    * The first call for a namespace lists from the API server, because the previous leader may have just created some.
    */
   async in(namespace: string): Promise<readonly CachedWorkflow[]> {
-    const listed = this.#listed.get(namespace) ?? this.#listFromApiServer(namespace);
-    this.#listed.set(namespace, listed);
+    const listed = this.#listed.getOrInsertComputed(namespace, () => this.#listFromApiServer(namespace));
     await listed.catch((error: unknown) => {
       this.invalidate([namespace]);
       throw error;

@@ -36,8 +36,7 @@ export class DelayedMessages {
       this.#readings.delete(key);
       return [];
     }
-    const known = this.#readings.get(key) ?? { expected: [], readAgainAtMs: -Infinity };
-    this.#readings.set(key, known);
+    const known = this.#readings.getOrInsertComputed(key, () => ({ expected: [], readAgainAtMs: -Infinity }));
     if (schedule !== undefined && this.#deps.nowMs() >= known.readAgainAtMs)
       void this.#read(ref, queue, withinMs, known);
     return known.expected;

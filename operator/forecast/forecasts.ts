@@ -200,9 +200,7 @@ class NamespaceForecast {
   #beatOf(pool: WorkerPool): readonly ExpectedWork[] {
     const queues = this.#servedBy(pool);
     if (queues === undefined) return [];
-    const expected = this.#beats.get(pool) ?? expectedOfBeat(pool, queues);
-    this.#beats.set(pool, expected);
-    return expected;
+    return this.#beats.getOrInsertComputed(pool, () => expectedOfBeat(pool, queues));
   }
 }
 

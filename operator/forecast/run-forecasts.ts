@@ -99,8 +99,7 @@ export class RunForecasts {
    */
   #outlooksOf(run: LiveRun, nowMs: number): OutlookQuery['outlooks'] {
     if (run.cache === undefined || run.settings.noCache === true) return undefined;
-    const query = this.#cacheQueries.get(run) ?? { atMs: -Infinity, rev: -1 };
-    this.#cacheQueries.set(run, query);
+    const query = this.#cacheQueries.getOrInsertComputed(run, () => ({ atMs: -Infinity, rev: -1 }));
     if (nowMs - query.atMs < (query.rev === run.rev ? maxAgeMs : cacheQueryIntervalMs)) return query.outlooks;
     query.atMs = nowMs;
     query.rev = run.rev;

@@ -75,8 +75,7 @@ export function lastMilestoneOf(
   let last: ReachedMilestone | undefined;
   for (const step of milestonesOf(view.plan)) {
     if (!isOver(view.evaluation.states[step] ?? 'Waiting')) continue;
-    const seconds = ends.get(step) ?? secondsOf(times.endOf(step, 0));
-    ends.set(step, seconds);
+    const seconds = ends.getOrInsertComputed(step, () => secondsOf(times.endOf(step, 0)));
     if (seconds >= (last?.seconds ?? 0)) last = { step, seconds };
   }
   return last;

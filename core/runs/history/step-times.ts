@@ -29,9 +29,7 @@ const timingKeysByPlan = new WeakMap<Plan, readonly number[]>();
  * one entry, which has the longest time.
  */
 export function timingKeysOf(plan: Plan): readonly number[] {
-  const found = timingKeysByPlan.get(plan) ?? firstAlike(plan.steps);
-  timingKeysByPlan.set(plan, found);
-  return found;
+  return timingKeysByPlan.getOrInsertComputed(plan, () => firstAlike(plan.steps));
 }
 
 function firstAlike(steps: readonly PlanStep[]): readonly number[] {

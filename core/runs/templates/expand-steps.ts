@@ -145,8 +145,7 @@ function templateNamed(
   if (depth > limits.canvasDepth) return fail(`templates are nested more than ${limits.canvasDepth} levels deep`);
   const source = expansion.lookup(name);
   if (source === undefined) return fail(missingTemplate(name));
-  const parsed = expansion.templates.get(name) ?? parseTemplate(source.spec);
-  expansion.templates.set(name, parsed);
+  const parsed = expansion.templates.getOrInsertComputed(name, () => parseTemplate(source.spec));
   return parsed.ok ? parsed : fail(`WorkflowTemplate ${name} is invalid: ${summariseProblems(parsed.error)}`);
 }
 

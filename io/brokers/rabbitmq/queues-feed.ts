@@ -80,11 +80,9 @@ export class QueuesFeed implements AmqpFeed {
 
   takeFrom(queues: readonly string[]): void {
     this.#idleConsumers.stop();
-    this.#readers = [...new Set(queues)].map((queue) => {
-      const reader = this.#allReaders.get(queue) ?? new QueueReader({ ...this.#options, queue });
-      this.#allReaders.set(queue, reader);
-      return reader;
-    });
+    this.#readers = [...new Set(queues)].map((queue) =>
+      this.#allReaders.getOrInsertComputed(queue, () => new QueueReader({ ...this.#options, queue })),
+    );
     this.#nextIndex = 0;
   }
 

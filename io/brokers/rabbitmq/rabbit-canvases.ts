@@ -106,9 +106,7 @@ export class RabbitCanvases implements CanvasBroker {
   }
 
   #prefetchedOf(queue: string): PrefetchedCanvases {
-    const held = this.#queues.get(queue) ?? new PrefetchedCanvases(this.#options.transport, queue);
-    this.#queues.set(queue, held);
-    return held;
+    return this.#queues.getOrInsertComputed(queue, () => new PrefetchedCanvases(this.#options.transport, queue));
   }
 
   async #withRevokedFlag(message: WaitingMessage): Promise<WaitingMessage> {

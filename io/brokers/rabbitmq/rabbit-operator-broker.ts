@@ -250,8 +250,7 @@ class AbsentMessages {
         this.#sinceMs.delete(id);
         return true;
       }
-      const sinceMs = this.#sinceMs.get(id) ?? nowMs;
-      this.#sinceMs.set(id, sinceMs);
+      const sinceMs = this.#sinceMs.getOrInsert(id, nowMs);
       return nowMs - sinceMs < LOST_AFTER_MS;
     });
     return new Set(present);

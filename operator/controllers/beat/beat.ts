@@ -227,16 +227,14 @@ export class BeatController implements Controller {
   }
 
   #deployerOf(key: string): BeatDeployer {
-    const deployer = this.#deployers.get(key) ?? {
+    return this.#deployers.getOrInsertComputed(key, () => ({
       applier: new DeploymentApplier(this.#deps.client, this.#beats.deployments),
       launcher: new LauncherProvider(this.#deps),
       replicaSets: new ReplicaSetReader(this.#deps),
       workload: new WorkloadReader(this.#deps),
       otherBeats: new OtherBeats(),
       services: new ServiceReader(),
-    };
-    this.#deployers.set(key, deployer);
-    return deployer;
+    }));
   }
 
   /** Leaves out the errors of earlier pod templates. */

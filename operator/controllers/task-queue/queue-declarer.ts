@@ -82,9 +82,7 @@ export class QueueDeclarer {
   }
 
   #declaredOn(connection: OpenConnection): Map<string, DeclaredQueue> {
-    const declared = this.#declared.get(connection) ?? new Map<string, DeclaredQueue>();
-    this.#declared.set(connection, declared);
-    return declared;
+    return this.#declared.getOrInsertComputed(connection, () => new Map());
   }
 }
 

@@ -87,8 +87,7 @@ export class EtaSampler {
    * delivery.
    */
   async #sample(connection: OpenConnection, queue: string, count: number): Promise<readonly string[]> {
-    const samples = this.#samples.get(connection) ?? new Map<string, Sample>();
-    this.#samples.set(connection, samples);
+    const samples = this.#samples.getOrInsertComputed(connection, () => new Map());
     const known = samples.get(queue);
     if (known !== undefined) {
       const etas = await known.etas;

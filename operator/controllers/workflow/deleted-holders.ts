@@ -57,8 +57,7 @@ export class DeletedHolders {
 
   #mayAwait(awaited: object): boolean {
     const nowMs = this.#deps.timers.nowMs();
-    const sinceMs = this.#awaitedSinceMs.get(awaited) ?? nowMs;
-    this.#awaitedSinceMs.set(awaited, sinceMs);
+    const sinceMs = this.#awaitedSinceMs.getOrInsert(awaited, nowMs);
     return nowMs - sinceMs < maxWaitMs;
   }
 }

@@ -26,8 +26,7 @@ export class EndingHolders {
   /** For a run with the verdict `Skip`: whether a holder may have ended, so that the verdict may not last. */
   async delaysSkipOf(workflow: CachedWorkflow): Promise<boolean> {
     const { reflectors, nowMs } = this.#deps;
-    const sinceMs = this.#delayedAtMs.get(workflow) ?? nowMs();
-    this.#delayedAtMs.set(workflow, sinceMs);
+    const sinceMs = this.#delayedAtMs.getOrInsertComputed(workflow, () => nowMs());
     if (nowMs() - sinceMs > maxDelayMs) return false;
     const holders = reflectors.workflows
       .group(limitIdOf(workflow) ?? '')

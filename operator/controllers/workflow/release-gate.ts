@@ -50,8 +50,7 @@ export class ReleaseGate {
       if (nowMs - atMs < pauseMemoryMs) break;
       this.#seenAtMs.delete(seen);
     }
-    const seenAtMs = this.#seenAtMs.get(key) ?? nowMs;
-    this.#seenAtMs.set(key, seenAtMs);
+    const seenAtMs = this.#seenAtMs.getOrInsert(key, nowMs);
     return seenAtMs + applyPauseMs - nowMs;
   }
 

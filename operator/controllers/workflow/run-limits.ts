@@ -146,9 +146,7 @@ export class RunLimits {
   #isValid(workflow: CachedWorkflow): boolean {
     if (isTrimmed(workflow)) return workflow.trimmed.isInvalid !== true;
     const spec = workflow.spec as object;
-    const isValid = this.#validity.get(spec) ?? parseWorkflowSpec(spec).ok;
-    this.#validity.set(spec, isValid);
-    return isValid;
+    return this.#validity.getOrInsertComputed(spec, () => parseWorkflowSpec(spec).ok);
   }
 
   /** Whether an earlier run may need the permit: the cache lacks it, or its template is still being copied. */
@@ -176,8 +174,7 @@ export class RunLimits {
         workflows.expected.add(workflow);
       }
     };
-    const listing = this.#listings.get(namespace) ?? list();
-    this.#listings.set(namespace, listing);
+    const listing = this.#listings.getOrInsertComputed(namespace, list);
     await listing.catch((error: unknown) => {
       this.#listings.delete(namespace);
       throw error;

@@ -51,7 +51,7 @@ export function createWorkflowController(deps: ControllerDeps): ControllerSetup 
     runLimits,
     enqueue,
     writer: new WorkflowStatusWriter(deps),
-    routesOf: (namespace) => getOrCreate(routes, namespace, () => new UsedRoutes(namespace, reflectors)),
+    routesOf: (namespace) => routes.getOrInsertComputed(namespace, () => new UsedRoutes(namespace, reflectors)),
   });
   const subscriptions = [close, () => runLimits.close()];
   return {
@@ -188,12 +188,6 @@ function onSpecChange(
     reflectors.taskQueues.subscribe(listener((used, versions) => used.onQueueChange(versions))),
     reflectors.workerPools.subscribe(listener((used, versions) => used.onPoolChange(versions), hasOwnResults)),
   ];
-}
-
-function getOrCreate<V>(map: Map<string, V>, key: string, make: () => V): V {
-  const value = map.get(key) ?? make();
-  map.set(key, value);
-  return value;
 }
 
 /** Functions that enqueue groups of live Workflows. */

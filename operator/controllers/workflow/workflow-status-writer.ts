@@ -144,8 +144,7 @@ export class WorkflowStatusWriter {
    * ahead, the time when this operator first saw the run is used.
    */
   #begunAtMs(uid: string, startedAtMs: number, nowMs: number): number {
-    const knownSinceMs = this.#knownSinceMs.get(uid) ?? nowMs;
-    this.#knownSinceMs.set(uid, knownSinceMs);
+    const knownSinceMs = this.#knownSinceMs.getOrInsert(uid, nowMs);
     return Math.min(startedAtMs, knownSinceMs);
   }
 

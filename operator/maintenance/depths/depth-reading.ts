@@ -68,8 +68,7 @@ export interface DepthReading {
 function lookupBy<T>(keyOf: (item: T) => string): (items: readonly T[], keys: readonly string[]) => readonly T[] {
   const indexes = new WeakMap<readonly T[], ReadonlyMap<string, readonly T[]>>();
   return (items, keys) => {
-    const index = indexes.get(items) ?? Map.groupBy(items, keyOf);
-    indexes.set(items, index);
+    const index = indexes.getOrInsertComputed(items, () => Map.groupBy(items, keyOf));
     return keys.flatMap((key) => index.get(key) ?? []);
   };
 }

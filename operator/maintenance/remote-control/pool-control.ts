@@ -183,9 +183,7 @@ export class PoolControl {
   }
 
   #commandsOf({ metadata: { uid } }: WorkerPool): PoolCommands {
-    const commands = this.#commands.get(uid) ?? new PoolCommands(this.#store, this.#deps);
-    this.#commands.set(uid, commands);
-    return commands;
+    return this.#commands.getOrInsertComputed(uid, () => new PoolCommands(this.#store, this.#deps));
   }
 
   #queuesOf(pool: WorkerPool): readonly string[] {

@@ -44,12 +44,11 @@ export const findUnresponsiveWorkers: Job = (deps) => ({
       scope.report(silent, shown.length === 0 ? undefined : shown);
     };
     const check = (uid: string, pod: Pod, nowMs: number): void => {
-      const watch = watches.get(uid) ?? {
+      const watch = watches.getOrInsertComputed(uid, () => ({
         sinceMs: nowMs - leaseMs,
         sinceClockMs: clockMs() - leaseMs,
         polledAtMs: -Infinity,
-      };
-      watches.set(uid, watch);
+      }));
       if (nowMs - watch.sinceMs < reportAfterMs || nowMs - watch.polledAtMs < checkIntervalMs) return;
       watch.polledAtMs = nowMs;
       const message = 'could not check an unresponsive worker; trying again';

@@ -69,8 +69,7 @@ export class ExpiredTasks {
     nowMs: number,
   ): ExpiredTasksStatus | undefined {
     const fresh = { status: object.status?.expiredTasks, workerSinceMs: -Infinity, queues: new Map(), deletions: [] };
-    const pool: TrackedPool = this.#pools.get(keyOf(object)) ?? fresh;
-    this.#pools.set(keyOf(object), pool);
+    const pool = this.#pools.getOrInsert(keyOf(object), fresh);
     if (hasWorker !== undefined) pool.workerSinceMs = hasWorker ? Math.min(pool.workerSinceMs, nowMs) : Infinity;
     if (nowMs >= shownUntilMs(pool.status)) pool.status = undefined;
     const queues = new Map<string, UnconsumedQueue>();

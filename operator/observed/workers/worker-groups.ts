@@ -39,8 +39,7 @@ export function workerGroupsOn(
 ): (query: WorkerGroupQuery) => readonly WorkerGroup[] {
   const known = new Map<string, readonly PodGroup[]>();
   return ({ queue, refusedBy }) => {
-    const podGroups = known.get(queue) ?? podGroupsOf(ref, queue, deps);
-    known.set(queue, podGroups);
+    const podGroups = known.getOrInsertComputed(queue, () => podGroupsOf(ref, queue, deps));
     return podGroups.map(({ pool, image, podUids }) => {
       return { pool, image, hasRefused: podUids.some((uid) => refusedBy.has(uid)) };
     });
@@ -85,8 +84,7 @@ export function mayKnowUnknownTask(
   for (const { queue, task, podUid } of reports) {
     if (!served.has(queue)) continue;
     const refusalKey = `${queue}\n${task}`;
-    const refusal = refusals.get(refusalKey) ?? { queue, refusedBy: new Set() };
-    refusals.set(refusalKey, refusal);
+    const refusal = refusals.getOrInsertComputed(refusalKey, () => ({ queue, refusedBy: new Set() }));
     refusal.refusedBy.add(podUid);
   }
   const groupsOf = workerGroupsOn(ref, deps);

@@ -165,8 +165,7 @@ export class AttemptAggregator {
   ): Promise<void> {
     const { diagnosing } = this.#options;
     if (diagnosing === undefined) return;
-    const diagnoser = this.#diagnosers.get(namespace) ?? new QueueDiagnoser(diagnosing);
-    this.#diagnosers.set(namespace, diagnoser);
+    const diagnoser = this.#diagnosers.getOrInsertComputed(namespace, () => new QueueDiagnoser(diagnosing));
     const own = users.filter(({ ref }) => ref.namespace === namespace);
     await diagnoser.diagnose(own, this.#isBehind ? [] : workers, () => this.#storeOf(namespace, users));
   }

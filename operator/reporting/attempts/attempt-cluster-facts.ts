@@ -98,8 +98,7 @@ export class AttemptClusterFacts {
   #onDepthChange({ ref, reading, queues }: DepthChange, atMs: number): void {
     const key = connectionKeyOf(ref);
     if (reading === undefined) return void this.#waits.delete(key);
-    const waits = this.#waits.get(key) ?? new Map<string, QueueWaitEstimator>();
-    this.#waits.set(key, waits);
+    const waits = this.#waits.getOrInsertComputed(key, () => new Map());
     for (const queue of queues) if (!reading.waiting.has(queue)) waits.delete(queue);
     for (const [queue, waiting] of reading.waiting) {
       const known = waits.get(queue);
@@ -118,11 +117,10 @@ const busyPods = new WeakMap<readonly WorkerLease[], ReadonlySet<string>>();
  * Returns the UIDs of the pods that have tasks. The set is cached per reading, because every worker is looked up in it.
  */
 function busyPodsIn(leases: readonly WorkerLease[]): ReadonlySet<string> {
-  const uids =
-    busyPods.get(leases) ??
-    new Set(leases.filter(({ busy, done }) => (done?.running ?? busy) > 0).map(({ podUid }) => podUid));
-  busyPods.set(leases, uids);
-  return uids;
+  return busyPods.getOrInsertComputed(
+    leases,
+    () => new Set(leases.filter(({ busy, done }) => (done?.running ?? busy) > 0).map(({ podUid }) => podUid)),
+  );
 }
 
 /** The estimate is valid only if every taken message is counted, and none overtakes others by its priority or key. */

@@ -169,8 +169,7 @@ export class RunHistory {
     try {
       await this.#store({ namespace, name: workflow.status?.home?.connection ?? '' }, [record]);
     } catch (error) {
-      const sinceMs = this.#failingSinceMs.get(uid) ?? this.#options.nowMs();
-      this.#failingSinceMs.set(uid, sinceMs);
+      const sinceMs = this.#failingSinceMs.getOrInsertComputed(uid, () => this.#options.nowMs());
       if (isWorthRetrying(error, this.#options.nowMs() - sinceMs)) return 'Later';
       this.#postpone(namespace, [record], error);
     }
@@ -315,11 +314,9 @@ export class RunHistory {
     const location = await this.#locationOf(ref);
     if (location === undefined) return undefined;
     const key = `${connectionKeyOf(ref)} ${shape}`;
-    const reading =
-      this.#pendingReads.get(key) ??
-      this.#options.store.times(location, shape).finally(() => this.#pendingReads.delete(key));
-    this.#pendingReads.set(key, reading);
-    return reading;
+    return this.#pendingReads.getOrInsertComputed(key, () =>
+      this.#options.store.times(location, shape).finally(() => this.#pendingReads.delete(key)),
+    );
   }
 
   /** Undefined if the operator may not read the namespace. Throws if the connection is not open. */
@@ -335,8 +332,10 @@ export class RunHistory {
   namespaceUidOf(namespace: string): Promise<string> {
     const nowMs = this.#options.nowMs();
     for (const [key, { atMs }] of this.#uids) if (nowMs - atMs > UID_CACHE_TTL_MS) this.#uids.delete(key);
-    const known = this.#uids.get(namespace) ?? { uid: readNamespaceUid(this.#options.client, namespace), atMs: nowMs };
-    this.#uids.set(namespace, known);
+    const known = this.#uids.getOrInsertComputed(namespace, () => ({
+      uid: readNamespaceUid(this.#options.client, namespace),
+      atMs: nowMs,
+    }));
     // A failure is not cached, so the next caller tries again.
     known.uid.catch(() => this.#uids.delete(namespace));
     return known.uid;

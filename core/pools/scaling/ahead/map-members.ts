@@ -46,9 +46,7 @@ export function begunMembersOf(run: TimelineRun): ReadonlyMap<number, BegunMembe
 
 /** The entry of a step, which is added if it is missing. */
 function membersIn(begun: Map<number, BegunMembers>, step: number): BegunMembers {
-  const members = begun.get(step) ?? { active: 0, timers: new Map<string, MemberTimers>() };
-  begun.set(step, members);
-  return members;
+  return begun.getOrInsertComputed(step, () => ({ active: 0, timers: new Map<string, MemberTimers>() }));
 }
 
 /** Adds the first tasks of each pass that waits for the pause of its `repeat`, or the backoff of its `retry`. */

@@ -86,13 +86,11 @@ function idReader(): (record: JobRecord) => readonly string[] {
   const known = new Map<CanvasLinks, readonly string[]>();
   const idsIn = (canvas: CanvasLinks): readonly string[] => {
     const { next, groups = [], rootId } = canvas;
-    const ids = known.get(canvas) ?? [
+    return known.getOrInsertComputed(canvas, () => [
       ...leavesOf(next).flatMap((leaf) => (typeof leaf === 'number' ? [] : leaf[1])),
       ...groups,
       ...(rootId === undefined ? [] : [rootId]),
-    ];
-    known.set(canvas, ids);
-    return ids;
+    ]);
   };
   return ({ id, parentId, canvas }) => [id, ...(parentId ? [parentId] : []), ...(canvas ? idsIn(canvas) : [])];
 }

@@ -57,8 +57,7 @@ export class JobSteps {
   }
 
   #stepOf(id: string, generation: number): JobStep {
-    const steps = this.#steps.get(id) ?? [];
-    this.#steps.set(id, steps);
+    const steps = this.#steps.getOrInsert(id, []);
     while (steps.length <= generation)
       steps.push({ id, generation: steps.length, task: '', records: [], before: new Set(), after: new Set() });
     return steps[generation] as JobStep;

@@ -226,8 +226,7 @@ class ListWatcher {
   /** Calls `wake` once, when the list has a message or after some seconds. It is not called after a failure. */
   watch(list: string, wake: () => void): void {
     if (this.#waiting.has(list)) return;
-    const client = this.#clients.get(list) ?? this.#open();
-    this.#clients.set(list, client);
+    const client = this.#clients.getOrInsertComputed(list, () => this.#open());
     this.#waiting.add(list);
     // Moving the oldest message to its own position blocks until there is one, and changes nothing.
     client

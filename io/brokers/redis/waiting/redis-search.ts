@@ -208,9 +208,7 @@ export class RedisSearch implements WaitingSearch {
   }
 
   #progressOf(list: string): ListProgress {
-    const progress = this.#progress.get(list) ?? { cursor: [0, ''], names: new NameCounts() };
-    this.#progress.set(list, progress);
-    return progress;
+    return this.#progress.getOrInsertComputed(list, () => ({ cursor: [0, ''], names: new NameCounts() }));
   }
 }
 
