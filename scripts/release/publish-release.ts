@@ -1,6 +1,6 @@
 // Publishes a release that was built before: pushes the images and the Helm chart, signs them and the checksums with
 // cosign, attaches the attestations to the images, and creates the release on GitHub.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readImage } from '../images/image-layout.ts';
@@ -95,13 +95,9 @@ async function checkPreconditions(release: Release, options: PublishOptions): Pr
 }
 
 async function pushArchive(folder: string, { name, file }: ReleasedImage, options: RegistryOptions): Promise<void> {
-  const layout = mkdtempSync(join(tmpdir(), 'arpeggio-publish-'));
-  try {
-    await runProgram('tar', ['-xf', join(folder, file), '-C', layout]);
-    await pushImage(readImage(layout), name, options);
-  } finally {
-    rmSync(layout, { recursive: true });
-  }
+  using layout = mkdtempDisposableSync(join(tmpdir(), 'arpeggio-publish-'));
+  await runProgram('tar', ['-xf', join(folder, file), '-C', layout.path]);
+  await pushImage(readImage(layout.path), name, options);
 }
 
 async function attach(
@@ -109,12 +105,8 @@ async function attach(
   image: ReleasedImage,
   signing: readonly string[],
 ): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-attest-'));
-  const file = join(folder, 'predicate.json');
-  try {
-    writeFileSync(file, JSON.stringify(predicate));
-    await runProgram('cosign', ['attest', ...signing, '--type', type, '--predicate', file, pinnedName(image)]);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'arpeggio-attest-'));
+  const file = join(folder.path, 'predicate.json');
+  writeFileSync(file, JSON.stringify(predicate));
+  await runProgram('cosign', ['attest', ...signing, '--type', type, '--predicate', file, pinnedName(image)]);
 }
