@@ -8,7 +8,7 @@ import { errorText } from '#core/base/error-text.ts';
 import { isNodePlatform, nodeFor } from './release/node-binary.ts';
 
 /** The sentinel in the Node binary that is set to mark it as a single executable application (SEA). */
-export const SEA_FUSE = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
+const SEA_FUSE = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
 export type HostNode = { readonly program: string; readonly license: string | undefined };
 
