@@ -1,8 +1,7 @@
 // Generates the `.d.ts` files of the npm package, and rewrites the repository's import aliases in them to relative
 // paths.
-import { readFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
-import ts from 'typescript';
+import { API, formatDiagnostics, type CompilerOptions } from 'typescript/sync';
 import { ROOT } from './command.ts';
 
 /** The aliases from `imports` in package.json, which only exist within this repository. */
@@ -21,11 +20,12 @@ const importPattern = /(from |import\()(['"])([^'"]+)\2/g;
  * them imports another package, because ours installs no dependencies.
  */
 export function declarationsOf(entries: readonly string[]): ReadonlyMap<string, string> {
-  const options = readCompilerOptions();
+  using compiler = new API({ cwd: ROOT });
+  const { options: compilerOptions } = compiler.parseConfigFile(join(ROOT, 'tsconfig.json'));
   const declarations = new Map<string, string>();
   const visit = (path: string): void => {
     if (declarations.has(path)) return;
-    const text = declarationOf(path, options);
+    const text = declarationOf(path, compiler, compilerOptions);
     const targets: string[] = [];
     const rewritten = text.replaceAll(importPattern, (_all, before: string, quote: string, name: string) => {
       const source = sourceOf(name, path);
@@ -54,19 +54,10 @@ function sourceOf(name: string, from: string): string | undefined {
  * Generates the declarations of one source file without reading its imports, as TypeScript's `isolatedDeclarations`
  * does. To infer a missing type, the compiler would have to load the whole program, which takes five times as long.
  */
-function declarationOf(path: string, compilerOptions: ts.CompilerOptions): string {
-  const fileName = path.replace(/\.d\.ts$/, '.ts');
-  const source = readFileSync(join(ROOT, fileName), 'utf8');
-  const options = { fileName, compilerOptions, reportDiagnostics: true };
-  const { outputText, diagnostics = [] } = ts.transpileDeclaration(source, options);
+function declarationOf(path: string, compiler: API, compilerOptions: CompilerOptions): string {
+  const source = join(ROOT, path.replace(/\.d\.ts$/, '.ts'));
+  const options = { compilerOptions, reportDiagnostics: true };
+  const { outputText, diagnostics = [] } = compiler.transpileDeclarationFromFile(source, options);
   if (diagnostics.length === 0) return outputText;
-  const host = { getCurrentDirectory: () => '', getCanonicalFileName: (name: string) => name, getNewLine: () => '\n' };
-  throw new Error(`the package's types need explicit annotations:\n${ts.formatDiagnostics(diagnostics, host)}`);
-}
-
-function readCompilerOptions(): ts.CompilerOptions {
-  const { config } = ts.readConfigFile(join(ROOT, 'tsconfig.json'), (path) => ts.sys.readFile(path)) as {
-    config: { compilerOptions: object };
-  };
-  return ts.convertCompilerOptionsFromJson(config.compilerOptions, ROOT).options;
+  throw new Error(`the package's types need explicit annotations:\n${formatDiagnostics(diagnostics, compiler)}`);
 }

@@ -1,7 +1,7 @@
 // Writes a TypeScript project that Node cannot load by itself, and the same project as tsc compiles it.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import { API, ModuleKind, ScriptTarget } from 'typescript/sync';
 
 const FUNCTIONS = 6;
 
@@ -37,12 +37,13 @@ export async function meet(file: string, threads: number): Promise<number> {
 
 /** Writes the folders `src` and `dist`. */
 export function writeGeneratedProject(folder: string, modules: number): void {
-  const compilerOptions = { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2022, sourceMap: true };
+  using tsc = new API();
+  const compilerOptions = { module: ModuleKind.ESNext, target: ScriptTarget.ES2022, sourceMap: true };
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   for (const form of ['src', 'dist']) mkdirSync(join(folder, form));
   const sources = Array.from({ length: modules }, (_each, n) => [`m${n}`, moduleOf(n, modules)] as const);
   for (const [name, source] of [...sources, ['tasks', tasks] as const]) {
-    const { outputText, sourceMapText = '' } = ts.transpileModule(source, { compilerOptions, fileName: `${name}.ts` });
+    const { outputText, sourceMapText = '' } = tsc.transpileModule(source, { compilerOptions, fileName: `${name}.ts` });
     writeFileSync(join(folder, 'src', `${name}.ts`), source);
     writeFileSync(join(folder, 'dist', `${name}.js`), outputText);
     writeFileSync(join(folder, 'dist', `${name}.js.map`), sourceMapText);

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'nod
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import ts from 'typescript';
+import { API, ModuleKind } from 'typescript/sync';
 import { expect, onTestFinished, test } from 'vitest';
 import { inFullRun } from '../../support/vitest/full-run.ts';
 import { home, startCli } from './bundled-cli.ts';
@@ -68,10 +68,11 @@ test.each([
 
 test.each(['commonjs', ...inFullRun('module')])('tasks compiled by `tsc` run in a package of type %s', async (type) => {
   const cwd = project({ 'package.json': { type } });
-  const compilerOptions = { module: type === 'module' ? ts.ModuleKind.ESNext : ts.ModuleKind.CommonJS };
+  using tsc = new API();
+  const compilerOptions = { module: type === 'module' ? ModuleKind.ESNext : ModuleKind.CommonJS };
   mkdirSync(join(cwd, 'dist'));
   for (const [name, source] of Object.entries({ tasks: `export * from './all';`, all: tasks }))
-    writeFileSync(join(cwd, `dist/${name}.js`), ts.transpileModule(source, { compilerOptions }).outputText);
+    writeFileSync(join(cwd, `dist/${name}.js`), tsc.transpileModule(source, { compilerOptions }).outputText);
   await expectTasksToWork(cwd);
 });
 

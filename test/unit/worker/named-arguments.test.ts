@@ -1,6 +1,6 @@
 /* oxlint-disable typescript/unbound-method, typescript/no-unsafe-return -- functions as users write them */
 import { transformSync } from 'esbuild';
-import ts from 'typescript';
+import { API, ScriptTarget } from 'typescript/sync';
 import { describe, expect, test } from 'vitest';
 import { maxArgumentsOf, parametersOf } from '#worker/tasks/values/parameters.ts';
 import type { TaskOptions } from '#worker/tasks/task-options.ts';
@@ -160,8 +160,13 @@ test("`task({ parameters })` supplies the parameter names when they cannot be re
   expect(bindArguments([], { x: 1, lr: 2 }, open)).toEqual([1, { lr: 2 }]);
 });
 
+function compileWithTsc(source: string): string {
+  using tsc = new API();
+  return tsc.transpileModule(source, { compilerOptions: { target: ScriptTarget.ES2016 } }).outputText;
+}
+
 describe.each([
-  { compiler: 'tsc', compile: (source: string) => ts.transpile(source, { target: ts.ScriptTarget.ES2016 }) },
+  { compiler: 'tsc', compile: compileWithTsc },
   { compiler: 'esbuild', compile: (source: string) => transformSync(source, { target: 'es2016' }).code },
 ])('an async task that $compiler has compiled for ES2016 keeps its keyword arguments', ({ compile }) => {
   test.each([
