@@ -162,7 +162,7 @@ extraEnv: []
 redis:
   enabled: false
   podLabels: {}
-  image: docker.io/valkey/valkey:8.1.12@sha256:5032c4dd7abe08d6fd9382054608183e2bf1f7e3895ef619b8784698454325f7
+  image: docker.io/valkey/valkey:9.1.4@sha256:3ab0eca823ebbf0fe352476ebac330ac9e5f14b592b9a954eab296d341e81b0e
   imagePullPolicy: IfNotPresent
   # Namespaces that get a connection Secret named arpeggio for this Redis, each with an account that can access only its own keys.
   connectionNamespaces: []

@@ -28,7 +28,7 @@ spec:
     spec:
       containers:
         - name: redis
-          image: docker.io/valkey/valkey:8.1.12
+          image: docker.io/valkey/valkey:9.1.4
           args:
             [
               redis-server,
