@@ -210,10 +210,10 @@ describe('the npm package that `npm run package` builds', () => {
   });
 
   test.each([
-    { module: 'node16', moduleResolution: 'node16' },
-    // What TypeScript before 6 takes for this kind of module.
-    { module: 'commonjs', moduleResolution: 'node10', ignoreDeprecations: '6.0' },
-  ])('compiles and runs in a CommonJS project with module $module', async (options) => {
+    { compiler: 'typescript', module: 'node16', moduleResolution: 'node16' },
+    // What TypeScript before 6 takes for this kind of module. TypeScript 7 no longer has it.
+    { compiler: 'typescript-6', module: 'commonjs', moduleResolution: 'node10', ignoreDeprecations: '6.0' },
+  ])('compiles and runs in a CommonJS project with module $module', async ({ compiler, ...options }) => {
     const project = join(user, `${options.module}.json`);
     const outDir = options.module;
     const compilerOptions = {
@@ -224,7 +224,7 @@ describe('the npm package that `npm run package` builds', () => {
       allowImportingTsExtensions: false,
     };
     writeFileSync(project, JSON.stringify({ compilerOptions, files: ['common.cts', 'user.cts'] }));
-    await run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), '-p', project], { cwd: user, env });
+    await run(process.execPath, [join(root, 'node_modules', compiler, 'bin/tsc'), '-p', project], { cwd: user, env });
     expect((await run(process.execPath, [`${outDir}/common.cjs`], { cwd: user, env })).stdout).toBe('[ 2 ]\n');
   });
 
