@@ -2,9 +2,9 @@
 // kubelet ignores a shorter one in a second deletion. So each container enforces the Deployment's period itself.
 import type { V1HTTPGetAction } from '@kubernetes/client-node';
 import { isAttached } from '#core/resources/worker-pool/celery-worker.ts';
+import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { connectionFolder } from '../connection-volume.ts';
 import type { Desired } from '../desired.ts';
-import type { FollowedPod } from './follow-workload.ts';
 import type { Container, PodSpec } from './workload-template.ts';
 
 /**
@@ -60,8 +60,10 @@ export function needsSharedProcesses(
   return initContainers.some(counts) && ![worker, ...initContainers].some(needsProcessOne);
 }
 
+type Followed = { readonly pod: Omit<PodSpec, 'containers'>; readonly pool: WorkerPool; readonly worker: Container };
+
 /** `built` has the pool's hook in its worker container, if that is attached. The hook returns after the drain. */
-export function withStopHooks(built: PodSpec, { pod, pool, worker }: FollowedPod): PodSpec {
+export function withStopHooks(built: PodSpec, { pod, pool, worker }: Followed): PodSpec {
   const { terminationGracePeriodSeconds: seconds = 30, initContainers: followed = [] } = pod;
   const forWorker = (each: Container): Container => {
     const drain = each.lifecycle?.preStop?.exec?.command?.at(-1) ?? '';
