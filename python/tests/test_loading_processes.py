@@ -6,7 +6,7 @@ from arpeggio_launcher.startup import loading_processes
 
 
 def create(pool, _index):
-    process = Mock(pid=1, exitcode=-9)
+    process = Mock(pid=1, exitcode=-9, _controlled_termination=False)
     pool._waiting_to_start.add(process)
     return process
 
@@ -26,3 +26,15 @@ def test_only_the_first_try_to_replace_a_pool_process_can_time_out(pod_with, mon
     processes.start_process(create, pool, 0)
 
     assert (pool._waiting_to_start, pool._proc_alive_timeout) == ({replacement}, limit)
+
+
+@pytest.mark.parametrize(('has_shrunk', 'deaths'), [(False, 1), (True, 0)])
+def test_a_process_that_the_autoscaler_ends_while_it_loads_has_not_died(pod_with, has_shrunk, deaths):
+    pool = Mock(_waiting_to_start=set(), _processes=2)
+    processes = loading_processes.LoadingProcesses(pod_with())
+    processes.watch(Mock())
+
+    processes.start_process(create, pool, 0)._controlled_termination = has_shrunk
+    processes.start_process(create, pool, 0)
+
+    assert len(processes.errors) == deaths
