@@ -189,7 +189,7 @@ function startNotices(
 ): readonly Notice[] {
   const advice =
     "Move what the worker needs into env, initContainers, or the image's ENTRYPOINT with celery.keep: [Entrypoint].";
-  const skipped = [...left, ...(startScript === undefined ? [] : [startScript || "the image's own command"])];
+  const skipped = [...left, ...(startScript === undefined ? [] : [startScript || "the image's ENTRYPOINT and CMD"])];
   return [
     ...decision(unknown.length > 0 && `the command sets ${unknown.join(', ')}. Add to env what the worker needs.`),
     ...decision(

@@ -110,7 +110,7 @@ function appNotices({ found, form }: PoolDraft): readonly Notice[] {
     ...remark(
       found === undefined &&
         'The app was not inspected. If its settings have a global_keyprefix, queue arguments, Broadcast queues or a worker_pool, add ' +
-          'them. --from deployment/NAME finds them.',
+          'them. --from deployment/NAME finds them if the app loads in its pod.',
     ),
   ];
 }
