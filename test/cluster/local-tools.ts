@@ -12,13 +12,13 @@ import type { Kubectl } from '../../tools/demo/kubectl.ts';
 const SHOP_IMAGE = 'shop:1';
 
 /** `user` is a folder with `bin`, which is on the user's PATH. */
-export function writeDocker(user: string, registry: string): void {
+export function writeDocker(user: string, registry: string, driver: 'vfs' | 'overlay' = 'vfs'): void {
   writeFileSync(join(user, 'registries.conf'), `[[registry]]\nlocation = "${registry}"\ninsecure = true\n`);
   const folders = `--root ${user}/images --runroot ${user}/run --registries-conf ${user}/registries.conf`;
   const architecture = process.arch === 'arm64' ? 'arm64' : 'amd64';
   const inspected = JSON.stringify([{ Architecture: architecture, RepoTags: [SHOP_IMAGE] }]);
   const script = `#!/bin/sh
-engine() { BUILDAH_ISOLATION=chroot exec buildah --storage-driver vfs ${folders} "$@"; }
+engine() { BUILDAH_ISOLATION=chroot exec buildah --storage-driver ${driver} ${folders} "$@"; }
 case "$*" in
   "image inspect ${SHOP_IMAGE}") test -f ${user}/shop.tar && echo '${inspected}' ;;
   "save --platform linux/${architecture} --output "*" ${SHOP_IMAGE}") ln -s ${user}/shop.tar "$5" ;;

@@ -8,6 +8,7 @@ import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vi
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { archiveOf } from '../../../tools/cluster/image-archive.ts';
 import { buildImages, WORKER_IMAGE } from '../../../tools/cluster/images.ts';
+import { supportsOverlay, unmountBelow } from '../../../tools/cluster/mounts.ts';
 import { provideNode } from '../../../tools/cluster/node-image.ts';
 import { writeDocker } from '../../cluster/local-tools.ts';
 import { versionRanges } from '../../support/version-ranges.ts';
@@ -22,15 +23,19 @@ beforeAll(async () => {
   const [, worker] = await buildImages();
   await provideNode(NODE_IMAGE);
   mkdirSync(bin);
-  writeDocker(user, 'registry.example');
+  // Without overlayfs, each step of a build copies its whole image.
+  writeDocker(user, 'registry.example', (await supportsOverlay(user)) ? 'overlay' : 'vfs');
   for (const archive of [await archiveOf(NODE_IMAGE), worker!.archive])
     await typed(`docker load --input ${archive}`, { cwd: user, bin });
 }, 900_000);
 
-// Each cached step of a build is a full copy of its image, and so a build takes gigabytes.
+// Without overlayfs, a build takes gigabytes.
 afterEach(() => typed('docker rm --all; docker rmi jobs:1 || true; docker rmi --prune', { cwd: user, bin }), 300_000);
 
-afterAll(() => rmSync(user, { recursive: true, force: true }));
+afterAll(async () => {
+  await unmountBelow(user);
+  rmSync(user, { recursive: true, force: true });
+});
 
 function projectOf(files: Files, path = '', env: Readonly<Record<string, string>> = {}) {
   const root = mkdtempSync(join(user, 'project-'));
