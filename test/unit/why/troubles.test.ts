@@ -33,7 +33,8 @@ const harmless: Readonly<Record<string, string>> = {
   'WorkerPool SettingsSafe':
     'AllSafe SilentAtZero TimeLimitsIgnored PoolTypeDiffers SettingsDormant SettingsUnknown SettingsReplaced',
   'WorkerPool GpusUsable': 'Verified Unverified',
-  'WorkerPool BeatSending': 'Sending BeatStarting',
+  // During Standby the followed workload's own beat sends, and WorkloadFollowed reports its pods.
+  'WorkerPool BeatSending': 'Sending BeatStarting Standby',
   'WorkerPool WorkloadFollowed': 'Followed',
 };
 /** For these `why` has words of its own, which say more than the message. */
