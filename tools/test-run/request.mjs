@@ -4,7 +4,7 @@
 export const QUICK_SUITES = ['static', 'unit', 'golden', 'scenarios', 'conformance', 'end-to-end'];
 /** They need Kubernetes, which Go builds, and the servers of conda-forge. */
 export const SERVER_SUITES = ['servers', 'gpu', 'integration', 'cluster'];
-/** `cli` and `simulation` need no server, but would take `npm test` beyond five minutes. */
+/** `cli` and `simulation` need no server, but would add five minutes to `npm test`. */
 export const OTHER_SUITES = ['cli', 'simulation', ...SERVER_SUITES];
 export const SUITES = [...QUICK_SUITES, ...OTHER_SUITES];
 
