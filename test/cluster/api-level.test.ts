@@ -140,7 +140,7 @@ describe('a test cluster with a real API server and simulated nodes', () => {
       '-o',
       'json',
     ]);
-    expect((JSON.parse(version) as { serverVersion: { gitVersion: string } }).serverVersion.gitVersion).toBe('v1.36.3');
+    expect((JSON.parse(version) as { serverVersion: { gitVersion: string } }).serverVersion.gitVersion).toBe('v1.38.0');
   });
 
   test('stops when the process that started the cluster ends, however that process ends', async () => {

@@ -19,7 +19,7 @@ import { withLock } from './lock.ts';
 import { withProgress } from './progress.ts';
 
 /** The Kubernetes version of the local cluster. go.mod must require the same one. */
-const KUBERNETES_VERSION = 'v1.36.3';
+const KUBERNETES_VERSION = 'v1.38.0';
 
 const MODULE = join(REPOSITORY, 'tools/cluster/controlplane');
 const ALTERNATIVE_ADVICE =
@@ -31,7 +31,10 @@ const ALTERNATIVE_ADVICE =
  */
 export function controlPlaneBinary(): Promise<string> {
   const what = `building Kubernetes ${KUBERNETES_VERSION}, once for this machine (10 to 25 minutes on 2 cores)`;
-  return buildCached('controlplane', what, (path) => build(path, '.', versionFlags()));
+  return buildCached('controlplane', what, async (path) => {
+    await build(`${cachedPath('controlplane')}-helm`, 'helm.sh/helm/v4/cmd/helm', [], join(MODULE, 'helm'));
+    await build(path, '.', versionFlags());
+  });
 }
 
 export function isControlPlaneBuilt(): boolean {
@@ -149,12 +152,12 @@ function versionFlags(): string[] {
   ]);
 }
 
-async function build(path: string, pack: string, flags: readonly string[]): Promise<void> {
+async function build(path: string, pack: string, flags: readonly string[], cwd = MODULE): Promise<void> {
   await runCommand(
     'go',
     ['build', '-trimpath', '-buildvcs=false', '-ldflags', ['-s -w', ...flags].join(' '), '-o', path, pack],
     {
-      cwd: MODULE,
+      cwd,
       env: { CGO_ENABLED: '0' },
       timeoutMs: 3_600_000,
     },

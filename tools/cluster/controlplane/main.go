@@ -7,9 +7,11 @@ import (
 	"context"
 	"fmt"
 	"os"
+	"os/signal"
 	"path/filepath"
 	"sort"
 	"strings"
+	"syscall"
 
 	"github.com/coredns/coredns/core/dnsserver"
 	"github.com/coredns/coredns/coremain"
@@ -23,8 +25,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 	"go.etcd.io/etcd/server/v3/etcdmain"
-	helm "helm.sh/helm/v4/pkg/cmd"
-	genericapiserver "k8s.io/apiserver/pkg/server"
 	"k8s.io/component-base/cli"
 	_ "k8s.io/component-base/logs/json/register"
 	kubectl "k8s.io/kubectl/pkg/cmd"
@@ -86,16 +86,15 @@ func runCoreDNS() {
 	coremain.Run()
 }
 
+// runHelm runs the file beside this one. Helm has its own module, because it compiles only with the Kubernetes libraries
+// that it requires, which are older than ours after each release of Kubernetes.
 func runHelm() {
-	forgetForeignFlags()
-	command, err := helm.NewRootCmd(os.Stdout, os.Args[1:], helm.SetupLogging)
+	self, err := os.Executable()
 	if err == nil {
-		err = command.Execute()
+		err = syscall.Exec(self+"-helm", os.Args, os.Environ())
 	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "Error:", err)
-		os.Exit(1)
-	}
+	fmt.Fprintln(os.Stderr, "Error:", err)
+	os.Exit(1)
 }
 
 // runKwok reads --config before the command is made, for the stages in it are defaults of the command.
@@ -104,7 +103,9 @@ func runKwok() {
 	flags := pflag.NewFlagSet("global", pflag.ContinueOnError)
 	flags.ParseErrorsAllowlist.UnknownFlags = true
 	flags.Usage = func() {}
-	ctx, _ := kwoklog.InitFlags(genericapiserver.SetupSignalContext(), flags)
+	stopped, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	ctx, _ := kwoklog.InitFlags(stopped, flags)
 	ctx, err := kwokconfig.InitFlags(ctx, flags)
 	if err == nil {
 		command := kwok.NewCommand(ctx)
