@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vitest/config';
 import { LongestFirst } from './test/support/vitest/longest-first.ts';
-import { BASELINE_PYTHON } from './test/support/python/interpreters.ts';
+import { NEWEST_PYTHON } from './test/support/python/interpreters.ts';
 import type { SuiteName } from './tools/test-run/request.mjs';
 import { patternsOf } from './tools/test-run/test-files.ts';
 
@@ -47,7 +47,7 @@ const withPrograms = {
 };
 
 /** The suites with servers have micromamba, so their result need not depend on the machine's Python. */
-const pinnedPython = { ARPEGGIO_TEST_PYTHON: process.env['ARPEGGIO_TEST_PYTHON'] ?? BASELINE_PYTHON };
+const pinnedPython = { ARPEGGIO_TEST_PYTHON: process.env['ARPEGGIO_TEST_PYTHON'] ?? NEWEST_PYTHON };
 
 export default defineConfig({
   test: {

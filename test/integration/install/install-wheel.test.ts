@@ -94,9 +94,11 @@ describe.concurrent("Arpeggio's Python wheel, installed in a new virtualenv,", {
   test.for(['5.7.0', '5.2.7'] as const)(
     'has a pytest fixture that works with Celery %s',
     async (release, { expect }) => {
-      const PYTHONPATH = packagesOf(await celeryPython({ release }));
+      const python = await celeryPython({ release });
+      const withTests = await celeryPython({ requirements: withPytest, release });
+      const PYTHONPATH = [withTests, join(bin, 'python')].map(packagesOf).join(':');
       const files = 'test_fixture.py test_batches.py';
-      const line = `python -m pytest -q -p no:django -p no:cacheprovider -W error::ResourceWarning ${files}`;
+      const line = `${python} -m pytest -q -p no:django -p no:cacheprovider -W error::ResourceWarning ${files}`;
       const { code, out } = await shell(line, 'tests', { PYTHONPATH });
       expect([code, out]).toEqual([0, expect.stringMatching(/^\.+ +\[100%\]\n/)]);
     },

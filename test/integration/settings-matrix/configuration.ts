@@ -1,12 +1,11 @@
 // One configuration of the settings matrix, and the servers and the Python that it runs on.
-import { globSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { freePort } from '../../../tools/cluster/free-port.ts';
 import { until } from '../../../tools/cluster/kube-api.ts';
 import { celeryPython } from '../../support/celery/celery.ts';
 import { makeCertificate } from '../../support/network/certificate.ts';
 import { startBoundProcess } from '../../support/processes/bound-process.ts';
-import { pythonWith } from '../../support/python/venv.ts';
+import { packagesOf, pythonNeededBy, pythonWith } from '../../support/python/venv.ts';
 import type { RabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
 import { startRedis } from '../../support/redis.ts';
 import { masterName, startSentinelRedis } from '../../support/redis/sentinel.ts';
@@ -42,10 +41,10 @@ export interface Configuration extends Platform {
   readonly connection?: Readonly<Record<string, string>>;
 }
 
-/** The folders with a configuration's further packages. All releases of Celery share them. */
-export async function packageFolders({ backend, packages = [] }: Configuration): Promise<readonly string[]> {
-  const all = [...packages, ...(backend === 'Database' ? ['SQLAlchemy==2.0.36'] : [])];
-  return all.length === 0 ? [] : globSync(join(await pythonWith(all), '../../lib/*/site-packages'));
+/** The folders with a configuration's further packages. The releases of Celery on one Python share them. */
+export async function packageFolders({ release, backend, packages = [] }: Configuration): Promise<readonly string[]> {
+  const all = [...packages, ...(backend === 'Database' ? ['SQLAlchemy==2.1.11'] : [])];
+  return all.length === 0 ? [] : [packagesOf(await pythonWith(all, pythonNeededBy([`celery==${release}.0`])))];
 }
 
 /** Empty servers for one run of the probe. */

@@ -9,8 +9,8 @@ import { Redis } from 'ioredis';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { isOnRabbit, type TestConnection } from '../connection.ts';
 import { startBoundProcess, type BoundProcess } from '../processes/bound-process.ts';
-import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from '../python/interpreters.ts';
-import { pythonWith } from '../python/venv.ts';
+import { NEWEST_PYTHON, OLDEST_PYTHON } from '../python/interpreters.ts';
+import { pythonNeededBy, pythonWith } from '../python/venv.ts';
 
 const READY_TIMEOUT_MS = 150_000;
 const PYTHON_TIMEOUT_MS = 170_000;
@@ -41,15 +41,9 @@ const releases = {
 
 export type CeleryRelease = keyof typeof releases;
 
-/**
- * Releases that do not work on every newer Python: kombu 5.2.4 cannot be imported on 3.12, and Celery 5.4 supports
- * nothing after 3.12.
- */
-const baselineOnlyReleases: readonly CeleryRelease[] = ['5.4.0', '5.2.7'];
-
 /** The Python version that a release needs. Undefined if the default will do. */
 export function requiredPythonOf(release: CeleryRelease): string | undefined {
-  return baselineOnlyReleases.includes(release) ? BASELINE_PYTHON : undefined;
+  return pythonNeededBy(releases[release]);
 }
 
 export const testedReleases = Object.keys(releases) as readonly CeleryRelease[];
@@ -160,8 +154,8 @@ export async function runPython(options: PythonOptions, source: string): Promise
 /** The newest release with gevent, eventlet, Django and NumPy, which some pool types and test apps need. */
 export const withGreenPools: readonly string[] = [
   ...releases['5.7.0'],
-  ...['gevent==26.9.0', 'eventlet==0.41.4', 'greenlet==3.5.6', 'django==5.2.20'],
-  ...['numpy==2.4.6; python_version < "3.12"', 'numpy==2.6.0; python_version >= "3.12"'],
+  ...['gevent==26.9.0', 'eventlet==0.41.4', 'greenlet==3.5.6', 'django==6.1.4'],
+  'numpy==2.6.0',
 ];
 
 /** The same with pandas and pyarrow. */
@@ -173,7 +167,7 @@ export const withRedisPy3: readonly string[] = releases['5.2.7'].map((each) =>
 );
 
 /** For tasks in msgpack, and for signed ones. */
-export const withSerializers: readonly string[] = [...releases['5.6.3'], 'msgpack==1.1.0', 'cryptography==44.0.2'];
+export const withSerializers: readonly string[] = [...releases['5.6.3'], 'msgpack==1.2.4', 'cryptography==51.0.1'];
 
 /** celery-batches 0.11 requires a Celery below 5.7. */
 export const withCeleryBatches: readonly string[] = [...releases['5.6.3'], 'celery-batches==0.11'];
@@ -184,12 +178,12 @@ export const withOldestGreenlet: readonly string[] = [...withOldestPython('5.2.7
 /** The newest release with Django's result store. */
 export const withDjangoResults: readonly string[] = [
   ...releases['5.7.0'],
-  'django==5.2.20',
+  'django==6.1.4',
   'django-celery-results==2.6.0',
 ];
 
-/** The newest release with the scheduler that reads Django's database. */
-export const withDjangoBeat: readonly string[] = [...releases['5.7.0'], 'django==5.2.20', 'django-celery-beat==2.9.0'];
+/** The newest release with the scheduler that reads Django's database, which requires a Django below 6.1. */
+export const withDjangoBeat: readonly string[] = [...releases['5.7.0'], 'django==6.0.11', 'django-celery-beat==2.9.0'];
 
 /** The newest release with RedBeat. Only the full run needs it. */
 export const withRedBeat: readonly string[] = [...releases['5.7.0'], 'celery-redbeat==2.4.2', 'tenacity==9.3.0'];
@@ -234,11 +228,16 @@ export const cronLibraries: readonly string[] = ['cronsim==2.9', 'croniter==8.0.
  */
 export async function provideCelery(): Promise<void> {
   const all = [...Object.values(releases), exampleRequirements(), withGreenPools, withDjangoResults, withOpenTelemetry];
-  for (const requirements of [...all, withDjangoBeat, withPytest, withSentry, withRedisPy3])
-    await pythonWith(requirements, BASELINE_PYTHON);
-  for (const requirements of [releases['5.7.0'], plainCelery, withGreenPools, withPythonChecks])
-    await pythonWith(requirements, NEWEST_PYTHON);
-  await celeryPython({ release: '5.6.3', pythonVersion: NEWEST_PYTHON });
+  for (const requirements of [
+    ...all,
+    withDjangoBeat,
+    withPytest,
+    withSentry,
+    withRedisPy3,
+    plainCelery,
+    withPythonChecks,
+  ])
+    await pythonWith(requirements, pythonNeededBy(requirements) ?? NEWEST_PYTHON);
   await celeryPython({ release: '5.2.7', pythonVersion: OLDEST_PYTHON });
   await pythonWith(withOldestGreenlet, OLDEST_PYTHON);
 }

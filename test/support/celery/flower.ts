@@ -2,7 +2,7 @@
 import { freePort } from '../../../tools/cluster/free-port.ts';
 import type { TestConnection } from '../connection.ts';
 import { startBoundProcess } from '../processes/bound-process.ts';
-import { BASELINE_PYTHON } from '../python/interpreters.ts';
+import { NEWEST_PYTHON } from '../python/interpreters.ts';
 import { pythonWith } from '../python/venv.ts';
 import { celeryEnvironment } from './celery.ts';
 
@@ -17,7 +17,7 @@ export interface Flower {
 
 /** Creates Flower's Python environment, unless it exists. */
 export function provideFlower(): Promise<string> {
-  return pythonWith(requirements, BASELINE_PYTHON);
+  return pythonWith(requirements, NEWEST_PYTHON);
 }
 
 /** Starts an unmodified Flower, and resolves when its health check passes. */

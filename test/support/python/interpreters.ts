@@ -9,9 +9,9 @@ const SYSTEM_PYTHON = '/usr/bin/python3';
 
 /** The oldest Python that the launcher and `arpeggio_celery` support. */
 export const OLDEST_PYTHON = '3.7';
-/** The only Python on which all pinned packages work. The suites of `--rest` use it by default, on every machine. */
+/** For Celery before 5.6: kombu 5.2.4 cannot be imported on 3.12, and the later ones do not support 3.15. */
 export const BASELINE_PYTHON = '3.11';
-/** The newest release of Python. */
+/** The newest release of Python. The suites with servers use it by default, on every machine. */
 export const NEWEST_PYTHON = '3.15';
 
 export const PYTHON_ADVICE = 'Python 3 with venv is needed (Debian: apt-get install python3-venv)';

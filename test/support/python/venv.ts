@@ -7,18 +7,23 @@ import { runInstaller } from '../../../tools/cluster/command.ts';
 import { withRetries } from '../../../tools/cluster/retry.ts';
 import { cacheFolder } from '../../../tools/cluster/folders.ts';
 import { withLock } from '../../../tools/cluster/lock.ts';
-import { interpreterOf, PYTHON_ADVICE } from './interpreters.ts';
+import { BASELINE_PYTHON, interpreterOf, PYTHON_ADVICE } from './interpreters.ts';
 
 const INSTALL_TIMEOUT_MS = 5 * 60_000;
+
+/** The Python version that these packages need. Undefined if the default will do. */
+export function pythonNeededBy(requirements: readonly string[]): string | undefined {
+  return requirements.some((each) => /^celery\S*==5\.[2-5]\./.test(each)) ? BASELINE_PYTHON : undefined;
+}
 
 /**
  * Returns the `python` of a virtual environment with these packages. The first call creates it in the cache folder,
  * under a lock. Pin each package, or the versions will depend on the day on which the environment was created. The
- * Python version defaults to `ARPEGGIO_TEST_PYTHON`, or else the machine's.
+ * Python version defaults to the one that they need, then to `ARPEGGIO_TEST_PYTHON`, and then to the machine's.
  */
 export async function pythonWith(
   requirements: readonly string[],
-  pythonVersion = process.env['ARPEGGIO_TEST_PYTHON'],
+  pythonVersion = pythonNeededBy(requirements) ?? process.env['ARPEGGIO_TEST_PYTHON'],
 ): Promise<string> {
   const { program, version } = await interpreterOf(pythonVersion);
   // Prereleases cannot be pinned, so they are installed anew each day.
