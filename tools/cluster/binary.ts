@@ -22,6 +22,7 @@ import { withProgress } from './progress.ts';
 const KUBERNETES_VERSION = 'v1.38.0';
 
 const MODULE = join(REPOSITORY, 'tools/cluster/controlplane');
+const ADDONS = { helm: 'helm.sh/helm/v4/cmd/helm', kwok: 'sigs.k8s.io/kwok/cmd/kwok' };
 const ALTERNATIVE_ADVICE =
   'or set ARPEGGIO_CLUSTER=existing to use the cluster of your current kubeconfig (docs/contribute/clusters.md)';
 
@@ -32,7 +33,7 @@ const ALTERNATIVE_ADVICE =
 export function controlPlaneBinary(): Promise<string> {
   const what = `building Kubernetes ${KUBERNETES_VERSION}, once for this machine (10 to 25 minutes on 2 cores)`;
   return buildCached('controlplane', what, async (path) => {
-    await build(`${cachedPath('controlplane')}-helm`, 'helm.sh/helm/v4/cmd/helm', [], join(MODULE, 'helm'));
+    for (const name of ['helm', 'kwok'] as const) await buildAddon(`${cachedPath('controlplane')}-${name}`, name);
     await build(path, '.', versionFlags());
   });
 }
@@ -45,8 +46,13 @@ export function isControlPlaneBuilt(): boolean {
 export function componentBinary(name: 'certificates' | 'kwok'): Promise<string> {
   if (isControlPlaneBuilt()) return controlPlaneBinary();
   return buildCached(name, `building the program ${name}`, (path) =>
-    name === 'kwok' ? build(path, 'sigs.k8s.io/kwok/cmd/kwok', []) : buildCertificates(path),
+    name === 'kwok' ? buildAddon(path, name) : buildCertificates(path),
   );
+}
+
+/** `runAddon` in main.go says why these have their own module. */
+function buildAddon(path: string, name: keyof typeof ADDONS): Promise<void> {
+  return build(path, ADDONS[name], [], join(MODULE, 'addons'));
 }
 
 /** The module's own `main` would import all of Kubernetes, while `certificates.go` needs only Go's standard library. */

@@ -7,7 +7,6 @@ import (
 	"context"
 	"fmt"
 	"os"
-	"os/signal"
 	"path/filepath"
 	"sort"
 	"strings"
@@ -23,7 +22,6 @@ import (
 	_ "github.com/coredns/coredns/plugin/kubernetes"
 	_ "github.com/coredns/coredns/plugin/ready"
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 	"go.etcd.io/etcd/server/v3/etcdmain"
 	"k8s.io/component-base/cli"
 	_ "k8s.io/component-base/logs/json/register"
@@ -34,9 +32,6 @@ import (
 	proxy "k8s.io/kubernetes/cmd/kube-proxy/app"
 	scheduler "k8s.io/kubernetes/cmd/kube-scheduler/app"
 	kubelet "k8s.io/kubernetes/cmd/kubelet/app"
-	kwokconfig "sigs.k8s.io/kwok/pkg/config"
-	kwok "sigs.k8s.io/kwok/pkg/kwok/cmd"
-	kwoklog "sigs.k8s.io/kwok/pkg/log"
 )
 
 var parts = map[string]func(){
@@ -49,8 +44,8 @@ var parts = map[string]func(){
 	"kubectl":                 runKubectl,
 	"coredns":                 runCoreDNS,
 	"certificates":            runCertificates,
-	"helm":                    runHelm,
-	"kwok":                    runKwok,
+	"helm":                    func() { runAddon("helm") },
+	"kwok":                    func() { runAddon("kwok") },
 }
 
 func main() {
@@ -86,40 +81,13 @@ func runCoreDNS() {
 	coremain.Run()
 }
 
-// runHelm runs the file beside this one. Helm has its own module, because it compiles only with the Kubernetes libraries
-// that it requires, which are older than ours after each release of Kubernetes.
-func runHelm() {
+// runAddon runs a file beside this one. Helm and kwok have their own module, because they work only with Kubernetes
+// libraries that are older than ours after each release of Kubernetes.
+func runAddon(name string) {
 	self, err := os.Executable()
 	if err == nil {
-		err = syscall.Exec(self+"-helm", os.Args, os.Environ())
+		err = syscall.Exec(self+"-"+name, os.Args, os.Environ())
 	}
 	fmt.Fprintln(os.Stderr, "Error:", err)
 	os.Exit(1)
-}
-
-// runKwok reads --config before the command is made, for the stages in it are defaults of the command.
-func runKwok() {
-	forgetForeignFlags()
-	flags := pflag.NewFlagSet("global", pflag.ContinueOnError)
-	flags.ParseErrorsAllowlist.UnknownFlags = true
-	flags.Usage = func() {}
-	stopped, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	ctx, _ := kwoklog.InitFlags(stopped, flags)
-	ctx, err := kwokconfig.InitFlags(ctx, flags)
-	if err == nil {
-		command := kwok.NewCommand(ctx)
-		command.PersistentFlags().AddFlagSet(flags)
-		err = command.ExecuteContext(ctx)
-	}
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "Error:", err)
-		os.Exit(1)
-	}
-}
-
-// forgetForeignFlags drops what the libraries of other parts have added to the process's flags (--version is one):
-// every command takes those for its own.
-func forgetForeignFlags() {
-	pflag.CommandLine = pflag.NewFlagSet(os.Args[0], pflag.ContinueOnError)
 }
