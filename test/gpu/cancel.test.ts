@@ -33,10 +33,11 @@ describe.concurrent('30 s after a cancel or its timeLimit', () => {
 
   test('a solo worker restarts for a step that has passed its timeLimit', async (context) => {
     const pod = await startGpuPod(redis.connection(), context, { pool: 'solo' });
-    const { result } = await pod.workflows.run({ task: 'wait_in_c', args: [120, pod.uid], timeLimit: '2s' });
+    const { result, resultId } = await pod.workflows.run({ task: 'wait_in_c', args: [120, pod.uid], timeLimit: '2s' });
     expect(result).toContain('TimeLimitExceeded');
     expect([await pod.resultOf('name_process')]).not.toEqual(await pod.notes());
     expect(await pod.notes()).toHaveLength(1);
+    expect(await pod.workflows.resultKeys.get(`celery-task-meta-${resultId}`)).toContain('TimeLimitExceeded');
   });
 
   test('a solo worker whose pod is stopping exits instead of restarting', async (context) => {
