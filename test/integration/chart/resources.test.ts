@@ -120,7 +120,7 @@ describe('the example manifests', () => {
 describe('a TaskQueue and a WorkerPool', () => {
   const pool = { queues: ['cpu'] };
   test.each([
-    { why: 'no queues', kind: 'WorkerPool', spec: { queues: [] }, says: 'should have at least 1 items' },
+    { why: 'no queues', kind: 'WorkerPool', spec: { queues: [] }, says: 'at least 1 item' },
     { why: 'the same queue twice', kind: 'WorkerPool', spec: { queues: ['a', 'a'] }, says: 'Duplicate value' },
     {
       why: 'both replicas and autoscaling',

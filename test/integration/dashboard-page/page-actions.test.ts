@@ -25,6 +25,12 @@ beforeAll(async () => {
 });
 afterAll(() => lab.stop());
 
+/** The clock can only pause at a later time. After a longer jump the page would drop its event stream as silent. */
+async function stopClock(page: Page): Promise<void> {
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 15_000);
+}
+
 async function open(address: string): Promise<Page> {
   const page = await lab.open(address, 'admin');
   onTestFinished(() => page.context().close());
@@ -151,8 +157,7 @@ test('a double click on any button that changes something does it once, and the 
   await createObjectsWithButtons();
   const page = await open('#/');
   // The page's clock stands still, so that the second click follows within 350 ms however slow the machine is.
-  await page.clock.install();
-  await page.clock.pauseAt(Date.now() + 60_000);
+  await stopClock(page);
   await page.reload();
   const writes: string[] = [];
   page.on('request', (request) => {
@@ -192,8 +197,7 @@ test('a click at another place takes effect at once after a dialog has opened', 
   await queueWithDeadLetters('hasty', 1);
   const page = await open('#/dead-letters?queue=hasty');
   await buttonIn(page, 'Drop').waitFor();
-  await page.clock.install();
-  await page.clock.pauseAt(Date.now() + 60_000);
+  await stopClock(page);
   await buttonIn(page, 'Drop').click();
   // Without `force`, Playwright would wait until the button accepts clicks.
   await buttonIn(page.getByRole('dialog'), 'Drop').click({ force: true });
@@ -205,8 +209,7 @@ test('a double tap whose touches are 40 px apart suspends once, and the button k
   const page = await lab.open(`#/${run('tapped')}`, 'admin', { hasTouch: true });
   onTestFinished(() => page.context().close());
   const { x = 0, y = 0 } = (await buttonIn(page, 'Suspend').boundingBox()) ?? {};
-  await page.clock.install();
-  await page.clock.pauseAt(Date.now() + 60_000);
+  await stopClock(page);
   await page.touchscreen.tap(x + 15, y + 15);
   await buttonIn(page, 'Resume').and(page.locator(':focus')).waitFor();
   await page.touchscreen.tap(x + 55, y + 15);

@@ -1,5 +1,5 @@
 // Starts Chromium through Playwright and signs in to the dashboard, for the dashboard's browser tests.
-import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import { chromium, type Browser, type BrowserContext, type BrowserContextOptions, type Page } from 'playwright-core';
 import { chromiumProgram } from './chromium.ts';
 
 /** Generous, because a loaded machine can be slow to render even a simple page. */
@@ -38,8 +38,7 @@ export async function openDashboardPage(
     ...options,
   });
   context.setDefaultTimeout(BROWSER_TIMEOUT_MS);
-  const page = await context.newPage();
-  await signIn(page, `${url}#token=${token}`);
+  const page = await signIn(context, `${url}#token=${token}`);
   await page.goto(`${url}${address}`);
   return page;
 }
@@ -51,7 +50,8 @@ export async function openDashboardPage(
 const NETWORK_CHANGED = 'ERR_NETWORK_CHANGED';
 
 /** Resolves when the page shows "Live". Rejects with the page's exceptions and failed requests. */
-async function signIn(page: Page, link: string): Promise<void> {
+async function signIn(context: BrowserContext, link: string): Promise<Page> {
+  const page = await context.newPage();
   const problems: string[] = [];
   const dropped = Promise.withResolvers<'Dropped'>();
   page.on('pageerror', ({ stack, message }) => problems.push(stack ?? message));
@@ -64,7 +64,8 @@ async function signIn(page: Page, link: string): Promise<void> {
   const outcome = await Promise.race([dropped.promise, live]).catch((error: unknown) => {
     throw new Error(`the page is not live: ${problems.join('; ')}`, { cause: error });
   });
-  if (outcome !== 'Dropped') return;
-  await page.goto('about:blank');
-  await signIn(page, link);
+  if (outcome !== 'Dropped') return page;
+  // Chromium's error page would interrupt another navigation of this page.
+  await page.close();
+  return signIn(context, link);
 }
