@@ -26,11 +26,14 @@ umask 0; : >worker`;
  * Stops a worker whose script has cleared the environment, which would take tasks as plain Celery. Time cannot tell it
  * from a slow script, and neither its command line nor its user need be known. But just before it connects, a worker
  * catches HUP, INT, QUIT, USR1 and TERM and not USR2. Unlike a shell, Python also ignores XFSZ. The mount excludes the
- * processes of other containers, and an attached worker has written its record by then.
+ * processes of other containers, and an attached worker has written its record by then. The caught signals are read
+ * twice, because a shell that traps them may have become Python in between.
  */
-const stopUnattachedWorker = `for status in $(grep -l '^SigCgt:.*[46][26].[7f]$' /proc/[0-9]*/status); do
+const stopUnattachedWorker = `caught='^SigCgt:.*[46][26].[7f]$'
+for status in $(grep -l "$caught" /proc/[0-9]*/status); do
   process=\${status%/*}
-  grep -q '^SigIgn:.*[13579bdf]......$' $status && grep -q ' ${attachFolder} ' $process/mounts || continue
+  grep -q '^SigIgn:.*[13579bdf]......$' $status && grep -q "$caught" $status || continue
+  grep -q ' ${attachFolder} ' $process/mounts || continue
   [ -s ${attachFolder}/worker ] || grep -q READ_URL=${notAttachedText} $process/environ && continue
   printf %s "LauncherNotAttached: ${notAttachedRemedy}" >${terminationLog}
   kill \${process##*/} && while grep -q '^State:.[^Z]' $status; do sleep 1; done
