@@ -124,5 +124,5 @@ test("the startup probe waits for a slow start script that catches a worker's si
   const shell = 'exec env -u CELERY_BROKER_READ_URL sh -c';
   const start = 'trap : HUP INT QUIT USR1 TERM; sleep 1; exec $0 -m celery -A gpu_app worker -P solo';
   const worker = await launchWithMount('slow', `${shell} "${start}"`);
-  expect(await worker.attached?.probe()).toBe(true);
+  expect(await worker.attached?.probe(), worker.attached?.terminationMessage()).toBe(true);
 });
