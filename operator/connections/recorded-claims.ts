@@ -17,7 +17,8 @@ export interface TaskQueueIndex {
 export class RecordedClaims {
   readonly #ref: ConnectionRef;
   readonly #index: TaskQueueIndex;
-  #refusedAt: KeyLocation | undefined;
+  /** The location of the last refusal, and then the same database as its owner has recorded it. */
+  #refusedAt: readonly KeyLocation[] = [];
 
   constructor(ref: ConnectionRef, index: TaskQueueIndex = { group: () => [] }) {
     this.#ref = ref;
@@ -45,26 +46,37 @@ export class RecordedClaims {
   }
 
   /**
-   * Remembers the id of a server that has another namespace's claim. The owner may know that server under another DNS
-   * name, and after a restart its TaskQueues record the old id until it has connected again.
+   * Remembers a server that has another namespace's claim. The owner may know it under another DNS name, and each
+   * restart changes its id, so that name is remembered too.
    */
   noteRefusal(location: KeyLocation): void {
-    this.#refusedAt = location;
+    const names = [location, ...this.#formerNamesOf(location).slice(1)];
+    const recorded = this.#foreignQueuesIn(names).flatMap(({ status }) => status?.claim?.locations ?? []);
+    const ofOwner = recorded.find((each) => names.some((name) => isSameDatabase(name, each)));
+    this.#refusedAt = ofOwner === undefined ? names : [location, ofOwner];
   }
 
   /** What other namespaces use in the database of this location. */
   usesIn(location: KeyLocation): readonly ForeignUse[] {
-    const former = this.#refusedAt;
-    const databases = former !== undefined && isSameDatabase(former, location) ? [location, former] : [location];
-    const queues = new Set(databases.flatMap(databaseGroups).flatMap((group) => this.#index.group(group)));
-    return [...queues].flatMap(({ metadata: { namespace }, status }) => {
-      if (namespace === this.#ref.namespace || status?.claim === undefined) return [];
+    const databases = [location, ...this.#formerNamesOf(location)];
+    return this.#foreignQueuesIn(databases).flatMap(({ metadata: { namespace }, status }) => {
+      if (status?.claim === undefined) return [];
       const { locations, queueName } = status.claim;
       return locations.flatMap((each, at) => {
         const queueKey = at === 0 && queueName !== '' ? each.prefix + queueName : undefined;
         return databases.some((one) => isSameDatabase(one, each)) ? { namespace, prefix: each.prefix, queueKey } : [];
       });
     });
+  }
+
+  #formerNamesOf(location: KeyLocation): readonly KeyLocation[] {
+    const [refused] = this.#refusedAt;
+    return refused !== undefined && isSameDatabase(refused, location) ? this.#refusedAt : [];
+  }
+
+  #foreignQueuesIn(databases: readonly KeyLocation[]): readonly TaskQueue[] {
+    const queues = new Set(databases.flatMap(databaseGroups).flatMap((group) => this.#index.group(group)));
+    return [...queues].filter(({ metadata }) => metadata.namespace !== this.#ref.namespace);
   }
 }
 

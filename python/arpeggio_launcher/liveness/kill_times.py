@@ -14,7 +14,6 @@ import sys
 import time
 from typing import TYPE_CHECKING, Any, Callable
 
-from celery import states
 from celery.worker import state
 from celery.worker.request import Request
 
@@ -79,7 +78,6 @@ class KillTimes:
         parts.intake.has_stopped = True
         self._count(request)
         with contextlib.suppress(*REDIS_ERRORS):
-            request.arpeggio_has_outcome = request.task.backend.get_state(request.id) == states.FAILURE
             request._announce_revoked('terminated', True, signal.SIGKILL, False)
             parts.conclusion.on_code_stopped(request)
             parts.in_flight.forget(parts.intake.tag_of(request))  # Celery's loop will not acknowledge it.

@@ -154,3 +154,17 @@ test('a namespace still owns its Redis key prefix after Redis restarts empty, wh
   expect(await alias.connect()).toBe('ConnectionTaken');
   expect(await owner.connect()).toBe('Ready');
 });
+
+test('a namespace still owns its Redis key prefix after two empty restarts between the attempts of another', async () => {
+  const owner = team('first', 'shop-');
+  const alias = team('alias', 'shop-', redis.url.replace('127.0.0.1', 'localhost'));
+  await owner.use('mail');
+  expect(await alias.use('mail')).toBe('connection refused');
+  await redis.kill();
+  await redis.restart();
+  await owner.connect();
+  await owner.use('mail');
+  await redis.kill();
+  await redis.restart();
+  expect(await alias.connect()).toBe('ConnectionTaken');
+});
