@@ -9,7 +9,7 @@ export const versionRanges = {
   RabbitMQ: { oldest: '3.10.8', newest: '4.2.5' },
   Node: { oldest: '26.0.0', newest: '26.15.1' },
   npm: { oldest: '9.6.4', newest: '12.2.3' },
-  pnpm: { oldest: '9.0.0', newest: '12.31.0' },
+  pnpm: { oldest: '9.0.0', newest: '12.32.0' },
 } as const;
 
 export const rangeEnds = ['oldest', 'newest'] as const;
