@@ -322,6 +322,7 @@ class Replacements:
             rabbit.revokes.fail_within_command if HAS_REVOKE and rabbit else None,
             steps.mark_as_revoked,
             ignored_results.store_other_end,
+            ignored_results.keep_failure_of_run,
             HAS_REVOKE and self._revocations.store_if_held,
         )
         # Reports the failure of a chord's body.

@@ -51,12 +51,6 @@ class WatchedRequest(Request):
     # For a call in a batch: how many calls share its slot, and whether celery-batches has stored no result for it.
     arpeggio_batch_size = 1
     arpeggio_is_unstored = False
-    # Whether the operator has stored the outcome of the run under this id, which is that of its first step.
-    arpeggio_has_outcome = False
-
-    @property
-    def store_errors(self) -> bool:
-        return not self.arpeggio_has_outcome and super().store_errors
 
     def maybe_expire(self) -> Any:
         is_step_on_fast_clock = cluster_clock.offset_ms() > 0 and step_id_of(self.id, self.request_dict)

@@ -10,6 +10,7 @@ that package is missing or older.
 
 from __future__ import annotations
 
+import contextlib
 from typing import Any, Callable
 
 from celery import Celery, Task, states
@@ -17,6 +18,7 @@ from celery.app.task import Context
 from celery.backends.base import Backend
 from kombu.exceptions import EncodeError
 
+from ..connections.redis_errors import REDIS_ERRORS
 from ..large_values.inline import arrays_encoded, drop_frames
 from ..large_values.results import ValueNotStored
 from ..request_placeholders.successors import follows_of
@@ -85,6 +87,15 @@ def store_other_end(mark: Callable[..., None], backend: Backend, task_id: str, *
     if 'store_result' in kwargs and isinstance(request, Context) and not request.is_eager:
         is_awaited = step_id_of(task_id, request) or is_step_id(request.get(REPLACES_HEADER))
         kwargs['store_result'] = kwargs['store_result'] or bool(is_awaited)
+    mark(backend, task_id, *args, **kwargs)
+
+
+def keep_failure_of_run(mark: Callable[..., None], backend: Backend, task_id: str, *args: Any, **kwargs: Any) -> None:
+    """Wraps `mark_as_revoked`. A run's outcome has the id of its first step, which may be stopped only afterwards."""
+    is_first_step = is_step_id(task_id) and getattr(kwargs.get('request'), 'root_id', None) == task_id
+    with contextlib.suppress(*REDIS_ERRORS):  # The write waits for Redis.
+        if is_first_step and kwargs.get('store_result') and backend.get_state(task_id) == states.FAILURE:
+            kwargs['store_result'] = False
     mark(backend, task_id, *args, **kwargs)
 
 
