@@ -9,14 +9,14 @@ FROM ${NODE_IMAGE} AS build
 WORKDIR /src
 COPY package.json package-lock.json ./
 COPY scripts/node/package.json scripts/node/
-# The image gets the Node that the tests run on. That of NODE_IMAGE may be older.
-RUN npm ci --ignore-scripts --no-audit --no-fund && cp node_modules/node-linux-*/bin/node /usr/local/bin/node
+RUN npm ci --ignore-scripts --no-audit --no-fund
 COPY . .
 RUN node scripts/bundle.ts
 
 FROM ${BASE_IMAGE}
 LABEL org.opencontainers.image.version="0.11.0"
-COPY --from=build /usr/local/bin/node /usr/local/bin/node
+# The Node that the tests run on. That of NODE_IMAGE may be older.
+COPY --from=build /src/node_modules/node-linux-*/bin/node /usr/local/bin/node
 # Node needs libatomic, which the base does not have.
 COPY --from=build /usr/lib/*/libatomic.so.1.* /usr/lib/libatomic.so.1
 COPY --from=build /src/dist/licenses.txt /app/licenses.txt

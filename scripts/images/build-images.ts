@@ -48,7 +48,7 @@ export type BuiltImage = Image & {
   readonly packages: readonly PackageLicense[];
 };
 
-const NODE = '/usr/local/bin/node';
+const NODE = '/src/node_modules/node-linux-*/bin/node';
 const BUNDLES = '/src/dist/';
 
 /**

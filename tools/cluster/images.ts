@@ -70,8 +70,8 @@ async function buildStage(): Promise<string> {
   const node = realpathSync(process.execPath);
   const stage = join(cacheFolder(), 'images', 'stage');
   rmSync(stage, { recursive: true, force: true });
-  const program = join(stage, 'usr/local/bin/node');
-  mkdirSync(join(stage, 'usr/local/bin'), { recursive: true });
+  const program = join(stage, 'src/node_modules/node-linux-host/bin/node');
+  mkdirSync(join(program, '..'), { recursive: true });
   linkOrCopy(node, program);
   chmodSync(program, 0o755);
   const libatomic = (await librariesOf([node])).find((path) => path.endsWith('/libatomic.so.1'));

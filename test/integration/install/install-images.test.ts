@@ -1,6 +1,6 @@
 import { cpSync, globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, matchesGlob, relative, resolve } from 'node:path';
+import { basename, join, matchesGlob, relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { afterAll, expect, test } from 'vitest';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
@@ -61,7 +61,9 @@ async function runStage(stage: string): Promise<string> {
     if (name === 'RUN' && words[0] === 'npm') addTarballUrls(cwd);
     if (name === 'RUN') await typed(words.join(' '), { cwd });
     else if (words.join(' ') === '. .') copySources(cwd, isSent);
-    else for (const file of words.slice(0, -1)) cpSync(join(REPOSITORY, file), join(cwd, words.at(-1) ?? '', file));
+    else
+      for (const file of words.slice(0, -1))
+        cpSync(join(REPOSITORY, file), join(cwd, words.at(-1) ?? '', basename(file)));
   }
   return cwd;
 }
