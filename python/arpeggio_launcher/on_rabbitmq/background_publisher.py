@@ -79,7 +79,10 @@ class BackgroundPublisher:
         with self._changed:
             self._is_closing = True
             self._changed.notify_all()
-        self._thread.join(0 if self._is_stuck() else seconds)
+        # From Python 3.13 on, eventlet's `Thread.join` raises if its timeout passes.
+        deadline = time.monotonic() + (0 if self._is_stuck() else seconds)
+        while self._thread.is_alive() and time.monotonic() < deadline:
+            time.sleep(POLL_SECONDS / 10)
 
     def _is_stuck(self) -> bool:
         return self._is_failing or is_blocked(self._connection._connection)

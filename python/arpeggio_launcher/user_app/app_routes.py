@@ -33,17 +33,19 @@ class AppRoutes:
         self.tasks: dict[str, dict[str, Any]]
         tasks = {name: task for name, task in sorted(app.tasks.items()) if not name.startswith('celery.')}
         routes: dict[str, dict[str, Any]] = {}
-        is_late = threading.Event()
+        is_late, has_ended = threading.Event(), threading.Event()
 
         def route_all() -> None:
-            app.set_current()
-            for name, task in tasks.items():
-                if not is_late.is_set():
-                    routes[name] = self._route(task)
+            try:
+                app.set_current()
+                for name, task in tasks.items():
+                    if not is_late.is_set():
+                        routes[name] = self._route(task)
+            finally:
+                has_ended.set()
 
-        thread = threading.Thread(target=route_all, daemon=True)
-        thread.start()
-        thread.join(MAX_SECONDS)
+        threading.Thread(target=route_all, daemon=True).start()
+        has_ended.wait(MAX_SECONDS)  # From Python 3.13 on, eventlet's `Thread.join` raises if its timeout passes.
         is_late.set()
         self.tasks = {name: routes.get(name, {'doubt': 'the router timed out'}) for name in tasks}
 

@@ -87,7 +87,8 @@ test.each(kinds)(
     await expect.poll(() => resultOf('third'), within).toContain('SUCCESS');
     open('second');
     added.child.kill('SIGTERM');
-    await expect.poll(() => added.child.exitCode, within).toBe(0);
+    await expect.poll(() => added.child.exitCode, within).not.toBeNull();
+    expect(added.child.exitCode, added.output()).toBe(0);
     expect(begun()).toEqual(['first', 'second', 'third']);
 
     await endAlarm();
