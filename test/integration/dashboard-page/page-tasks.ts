@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
 import { current } from 'arpeggio';
 
-export function load(): number {
+export function load(..._args: unknown[]): number {
   return 1;
 }
 

@@ -118,7 +118,7 @@ test('the `view` role can read stored task logs, and a user who may not read pod
     expect(stderr).toMatch(new RegExp(`${refusal}.*; ask an administrator for the role view in the namespace shop`));
   }
   const failure = (await open('#/workflows/shop/boom', 'editor')).getByRole('article');
-  await failure.getByText(refusal).waitFor();
+  await failure.getByText('Your account may not get pods/log; ask an administrator for the role view').waitFor();
   expect(await failure.innerText()).not.toMatch(/printed|kubectl/);
 });
 
