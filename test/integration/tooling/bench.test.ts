@@ -40,7 +40,8 @@ it(
   async () => {
     const words = ['--scale', '--size', '0.002', '--rounds', '1', '--deadline', '600'];
     const { code, stdout, stderr } = await bench([...words, '--json', join(folder, 'all.json')]);
-    expect(code, stderr + stdout).toBe(0);
+    // The failed rows come first, because a long message is cut.
+    expect(code, [...(stdout.match(/^FAILED: .*/gm) ?? []), stderr, stdout].join('\n')).toBe(0);
     expect(stdout).toMatch(/, Kubernetes 1\.\d+\.\d+, /);
 
     const { figures, missingPeers } = reportIn('all.json');
@@ -68,13 +69,15 @@ it('the benchmark command fails if its scenarios cannot finish, and its table st
   expect(stdout).toMatch(/^FAILED: row throughput: .*ENOENT/m);
 
   const { figures, failures } = reportIn('failed.json');
-  expect(failures).toHaveLength(11);
+  expect(failures).toHaveLength(12);
   expect(figures.map(({ row, key, ratioTarget }) => `${row}.${key} ${ratioTarget?.times ?? 0}`)).toEqual([
     ...['fan-out.sent10000 1.5', 'fan-out.map10000 4'],
     ...['throughput.worker 1.5', 'throughput.threads 2', 'throughput.operator 1.2'],
     ...['rabbitmq.sentStepTypeScript 0.95', 'rabbitmq.sentStepPython 0.95'],
     ...['rabbitmq.plainPool 0.95', 'rabbitmq.plainCpu 0.95'],
-    ...['celery-pool.plainCpu 1.5', 'async-tasks.rate 1', 'async-tasks.memory 1', 'batching.rate 1'],
+    ...['celery-pool.plainCpu 1.5', 'async-tasks.rate 1', 'async-tasks.memory 1'],
+    ...['batched-calls.label 3', 'batched-calls.vector 1.5'],
+    ...['batched-calls.labelOfNode 3', 'batched-calls.vectorOfNode 1.5', 'batching.rate 1'],
     ...['small-canvases.all 1.3', 'small-chains.all 1.2', 'small-chains.failing 1'],
     ...['redis-memory.chain 0.8', 'redis-memory.map 0.8'],
     ...['many.all5000 0.4', 'behind.objectless 0.8', 'behind.defaults 0.8', 'behind.withoutPool 0.8'],
