@@ -110,6 +110,10 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/workflows/large-values.test.ts': 'large values in an object store, through the operator',
   'test/integration/sent-canvases/canvas-runs.test.ts': 'CanvasRuns that the operator drives',
   'test/integration/workflows/signals.test.ts': 'signals from each kind of sender',
+  'test/integration/workflows/applied-releases.test.ts': 'further ways to wait for a release, which real pods show too',
+  'test/integration/worker-pools/failing-release-backlog.test.ts': 'a failing release with a backlog',
+  'test/integration/chart/helm-guards.test.ts': "the chart's refusals of a rollback and an uninstall",
+  'test/integration/attempt-record.test.ts': 'every form of attempt in the record',
   'test/simulation/planted-bugs.test.ts': 'whether the simulation finds planted bugs',
 };
 
