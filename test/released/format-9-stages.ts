@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { V1Pod } from '@kubernetes/client-node';
 import { until } from '../../tools/cluster/kube-api.ts';
 import { setDriverState, standInDriver } from '../support/gpus/stand-in-driver.ts';
+import { readObject } from '../support/kubernetes/conditions.ts';
 import { callRedis } from '../support/redis/call.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
 import { podOf } from './celery-container.ts';
@@ -53,8 +54,14 @@ export async function serveImage(
   const { name = '', uid: podUid = '' } = (await find())!.metadata!;
   const env = { ARPEGGIO_POOL: pool, ARPEGGIO_POD_NAME: name, ARPEGGIO_POD_NAMESPACE: namespace, ...variables };
   const worker = await lab.startWorker({ connection: lab.connections[connection], queues: pool, podUid, env });
-  await untilStatusHas(lab, 'WorkerPool', pool, /"readyReplicas":1/);
-  return worker;
+  const isReady = async () =>
+    /"readyReplicas":1/.test(JSON.stringify(await readObject(lab.cluster.api, 'WorkerPool', namespace, pool)));
+  // An operator that has just been upgraded may still replace the pod.
+  const isReplaced = async () => !(await runningPods(lab, pool)).some(({ metadata }) => metadata?.uid === podUid);
+  await until(`pool ${pool} has a ready pod`, patience, async () => (await isReady()) || isReplaced());
+  if (!(await isReplaced())) return worker;
+  await worker.stop('SIGKILL');
+  return serveImage(lab, pool, image, { variables, connection });
 }
 
 export async function createPool(lab: ConnectionLab, name: string, spec: object, queueSpec = {}): Promise<void> {
