@@ -190,8 +190,10 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
       expect(await lab.untilState(`canvas-${runIds.mended}`, 'Succeeded')).toMatchObject({
         runUid,
         round: 1,
-        result: 'mended',
+        // From format 10 on such a Workflow is sealed, and its status does not show the result.
+        ...(format < 10 && { result: 'mended' }),
       });
+      await expect.poll(resultOf(runIds.mended), patiently).toMatchObject({ status: 'SUCCESS', result: 'mended' });
     });
   });
 

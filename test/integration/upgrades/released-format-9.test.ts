@@ -112,7 +112,9 @@ describe.each(testedRecordings(9))('after an upgrade from Arpeggio $version', ({
     const sameWorkload = {
       // The operator derived `commandHash` from the Deployment, and no longer needs it.
       ...Object.fromEntries(Object.entries(workload!).filter(([name]) => name !== 'commandHash')),
-      changes: workload?.changes?.map((text) => text.replace('root, because', '$& the pool sets spec.celery.app, and')),
+      changes: workload?.changes?.map((text) =>
+        text.replace(/root, because(?! the pool)/, '$& the pool sets spec.celery.app, and'),
+      ),
       // Loading gives the Deployment another generation.
       observedGeneration: expect.any(Number) as number,
     };
