@@ -96,7 +96,7 @@ async function behindSentinel(): Promise<ReachableRedis> {
 }
 
 async function withTls(): Promise<ReachableRedis> {
-  const { ca, certificate, key } = makeCertificate();
+  const { ca, certificate, key } = makeCertificate(undefined, { hasKeyUsage: true });
   const port = await freePort();
   const tls = ['--tls-cert-file', certificate, '--tls-key-file', key, '--tls-auth-clients', 'no'];
   const ports = ['--bind', '127.0.0.1', '--port', '0', '--tls-port', `${port}`];
