@@ -46,7 +46,7 @@ async function open(
   const objects = await startObjectStore();
   undo.push(() => objects.stop());
   const namespace = `bench-values-${opened}`;
-  const redisUrl = bench.redisUrl.replace(/\/\d+$/, opened++ === 0 ? '/2' : '/13');
+  const redisUrl = bench.redisUrl.replace(/\/\d+$/, opened++ === 0 ? '/2' : '/119');
   const { concurrency } = workers;
   const { keys } = objects;
   const space = await openTestNamespace(api, namespace, plainConnection(redisUrl), keys);
