@@ -40,6 +40,8 @@ export async function runningPods(lab: ConnectionLab, pool: string): Promise<rea
 interface ServeImageOptions {
   readonly variables?: Readonly<Record<string, string>>;
   readonly connection?: ConnectionName;
+  /** An operator that has just been upgraded may replace the pod once. */
+  readonly mayBeReplaced?: boolean;
 }
 
 /** Starts the worker of the pool's pod with this image. The pool serves the queue of its own name. */
@@ -47,7 +49,7 @@ export async function serveImage(
   lab: ConnectionLab,
   pool: string,
   image: string,
-  { variables = {}, connection = 'arpeggio' }: ServeImageOptions = {},
+  { variables = {}, connection = 'arpeggio', mayBeReplaced = false }: ServeImageOptions = {},
 ): Promise<WorkerProcess> {
   const find = async () => (await runningPods(lab, pool)).find(({ spec }) => spec?.containers[0]?.image === image);
   await until(`pool ${pool} runs ${image}`, patience, async () => (await find()) !== undefined);
@@ -56,8 +58,8 @@ export async function serveImage(
   const worker = await lab.startWorker({ connection: lab.connections[connection], queues: pool, podUid, env });
   const isReady = async () =>
     /"readyReplicas":1/.test(JSON.stringify(await readObject(lab.cluster.api, 'WorkerPool', namespace, pool)));
-  // An operator that has just been upgraded may still replace the pod.
-  const isReplaced = async () => !(await runningPods(lab, pool)).some(({ metadata }) => metadata?.uid === podUid);
+  const isReplaced = async () =>
+    mayBeReplaced && !(await runningPods(lab, pool)).some(({ metadata }) => metadata?.uid === podUid);
   await until(`pool ${pool} has a ready pod`, patience, async () => (await isReady()) || isReplaced());
   if (!(await isReplaced())) return worker;
   await worker.stop('SIGKILL');

@@ -21,7 +21,7 @@ export interface ValueStoreSetup {
 
 type Workers = Pick<LaunchOptions, 'app' | 'requirements'> & { readonly concurrency: number };
 
-// A deleted namespace keeps its name for a while, and each needs its own Redis database.
+// A deleted namespace keeps its name for a while, and each needs a Redis database that no other row uses.
 let opened = 0;
 
 /** Starts the S3 server and a worker of each runtime, calls `use`, and stops them. */

@@ -81,8 +81,7 @@ async function openApp({ release = '5.7.0', env: settings = {}, isOnRabbit = fal
   const path = `/apis/data.arpeggio.dev/v1alpha1/namespaces/${namespace}/celeryjobs`;
   return {
     space,
-    python: (source: string, more: { timeoutMs?: number } = {}) =>
-      runPython({ ...options, ...more }, `from native_jobs import *\n${source}`),
+    python: (source: string) => runPython(options, `from native_jobs import *\n${source}`),
     calls: async () => (await ledger.lrange('ledger', 0, -1)).map((text) => JSON.parse(text) as Call),
     /** The state that Celery's client sees, by task id. */
     celeryStates: async (ids: readonly string[]) => {
@@ -255,8 +254,6 @@ test.runIf(isFullRun)(
     const { python, job, cli, startWorker } = await openApp();
     const id = await python(
       'print(chord([succeed.s() for _ in range(9_999)] + [fail.s()], succeed.s()).apply_async().id)',
-      // Celery's own client needs minutes for this on a busy machine.
-      { timeoutMs: 600_000 },
     );
     const { counts, gaps } = await job(id);
     // A slow machine may not read all messages in time, and must then say so.
@@ -266,7 +263,7 @@ test.runIf(isFullRun)(
     await expect.poll(() => job(id), { timeout: 500_000, interval: 10_000 }).toMatchObject(ended);
     expect(await cli('tree', id)).toMatch(/10,000 in parallel, 60 listed[^]*fail +Failed/);
   },
-  1_200_000,
+  600_000,
 );
 
 /** What the ledger says has run or runs, as `task id state`. Celery's own `celery.accumulate` writes no ledger. */

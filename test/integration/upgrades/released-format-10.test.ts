@@ -135,7 +135,7 @@ describe.each(testedRecordings(10))('after an upgrade from Arpeggio $version', (
   test.each(Object.entries(format10.cacheRules))(
     'a new run gets the cached result of the call %s',
     async (gate, cache) => {
-      const worker = await serveImage(lab, 'cached', 'shop:1');
+      const worker = await serveImage(lab, 'cached', 'shop:1', { mayBeReplaced: true });
       onTestFinished(() => worker.stop('SIGTERM').then(() => undefined));
       lab.open(gate);
       const status = await lab.space.run(`${gate}-again`, { task: 'gate', args: [gate], queue: 'cached', cache });

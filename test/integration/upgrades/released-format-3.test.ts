@@ -187,12 +187,10 @@ describe.each(testedRecordings(3))('after an upgrade from Arpeggio $version', ({
     test('that failed and was given a Workflow object before the upgrade can be retried with `retryFailed`', async () => {
       await lab.patch(`canvas-${runIds.mended}`, { retryFailed: 1 });
       const { runUid } = loaded.objectOf('Workflow', `canvas-${runIds.mended}`).status!;
-      expect(await lab.untilState(`canvas-${runIds.mended}`, 'Succeeded')).toMatchObject({
-        runUid,
-        round: 1,
-        // From format 10 on such a Workflow is sealed, and its status does not show the result.
-        ...(format < 10 && { result: 'mended' }),
-      });
+      const status = await lab.untilState(`canvas-${runIds.mended}`, 'Succeeded');
+      expect(status).toMatchObject({ runUid, round: 1 });
+      // From format 10 on such a Workflow is sealed, and its status does not show the result.
+      expect(status.result).toBe(format < 10 ? 'mended' : undefined);
       await expect.poll(resultOf(runIds.mended), patiently).toMatchObject({ status: 'SUCCESS', result: 'mended' });
     });
   });

@@ -165,6 +165,13 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
     });
     afterAll(() => operator.stop());
 
+    test.each(brokerConnections)(
+      'the canvas that a client sent on %s while no operator ran has its result',
+      async (connection) => {
+        expect(await resultOf(connection, 'unseen')).toBe(unaided.unseen);
+      },
+    );
+
     test('a run from before the upgrade keeps its slot in a concurrency limit, and the waiting runs start in their original order', async () => {
       const newcomer = { task: 'add', queue: 'split-now', limit: { name: 'release', key: 'acme', overlap: 'Skip' } };
       expect(await lab.space.run('newcomer', newcomer)).toMatchObject({ state: 'Skipped' });

@@ -131,7 +131,6 @@ export async function startCeleryWorker(options: CeleryWorkerOptions): Promise<C
 }
 
 export type PythonOptions = CeleryOptions & {
-  readonly timeoutMs?: number;
   /** The text of its standard input. Default: none. */
   readonly input?: string;
   /** Variables that the application's file reads. */
@@ -145,7 +144,7 @@ export async function runPython(options: PythonOptions, source: string): Promise
   const running = promisify(execFile)(python, ['-c', `${start}\n${source}`], {
     cwd: dirname(options.app),
     env: { ...process.env, ...environmentOf(options) },
-    timeout: options.timeoutMs ?? PYTHON_TIMEOUT_MS,
+    timeout: PYTHON_TIMEOUT_MS,
     maxBuffer: MAX_OUTPUT_BYTES,
   });
   running.child.stdin?.end(options.input ?? '');
