@@ -88,10 +88,12 @@ class OneTripResults:
         """An id may be reused, so only a final state that appears after this read belongs to a later attempt."""
         request = task.request
         if not (request.is_eager or task.ignore_result) and self.can_store(task.backend, request.id):
-            with contextlib.suppress(Exception):  # Celery's own code then stores RETRY.
+            stored = b''
+            with contextlib.suppress(Exception):  # If the read fails, RETRY overwrites no final state.
                 stored = task.backend.client.get(task.backend.get_key_for_task(request.id)) or b''
-                if _state_in(task.backend, stored) != states.SUCCESS:
-                    setattr(request, BEFORE_RETRY, _sha1_of(stored))
+                if _state_in(task.backend, stored) == states.SUCCESS:
+                    stored = b''
+            setattr(request, BEFORE_RETRY, _sha1_of(stored))
         return retry(task, *args, **kwargs)
 
     def can_store(self, backend: RedisBackend, task_id: object) -> bool:

@@ -50,18 +50,21 @@ test.each(testedReleases)(
 
 test("a delayed write of the state RETRY never overwrites the final state of the task's next attempt", async () => {
   const rows = [
-    ['', '', 'sent', 'RETRY'],
-    ['STARTED', 'PROGRESS', 'writing', 'RETRY'],
-    ['FAILURE', '', 'sent', 'RETRY'],
-    ['SUCCESS', '', 'sent', 'SUCCESS'],
-    ['', 'SUCCESS', 'writing', 'SUCCESS'],
-    ['STARTED', 'FAILURE', 'sent', 'FAILURE'],
-    ['FAILURE', 'FAILURE', 'writing', 'FAILURE'],
-    ['STARTED', 'REVOKED', 'sent', 'REVOKED'],
+    ['', '', 'sent', 'answered', 'RETRY'],
+    ['STARTED', 'PROGRESS', 'writing', 'answered', 'RETRY'],
+    ['FAILURE', '', 'sent', 'answered', 'RETRY'],
+    ['SUCCESS', '', 'sent', 'answered', 'SUCCESS'],
+    ['', 'SUCCESS', 'writing', 'answered', 'SUCCESS'],
+    ['STARTED', 'FAILURE', 'sent', 'answered', 'FAILURE'],
+    ['FAILURE', 'FAILURE', 'writing', 'answered', 'FAILURE'],
+    ['STARTED', 'REVOKED', 'sent', 'answered', 'REVOKED'],
+    ['STARTED', '', 'sent', 'refused', 'RETRY'],
+    ['', 'SUCCESS', 'writing', 'refused', 'SUCCESS'],
+    ['STARTED', 'FAILURE', 'sent', 'refused', 'FAILURE'],
   ];
   const connection = plainConnection(server.url(1));
   const source = `import json, storing
-print(json.dumps([[*row[:3], storing.state_after_retry(*row[:3])] for row in ${JSON.stringify(rows)}]))`;
+print(json.dumps([[*row[:4], storing.state_after_retry(*row[:4])] for row in ${JSON.stringify(rows)}]))`;
   const env = { PYTHONPATH: join(REPOSITORY, 'python') };
   expect(JSON.parse(await runPython({ app: storing, connection, env }, source))).toEqual(rows);
 });

@@ -119,7 +119,7 @@ def compare(url_without_scripts: str) -> None:
     print(json.dumps([of_celery, outcomes(url_without_scripts)]))
 
 
-def state_after_retry(before, meanwhile, when):
+def state_after_retry(before, meanwhile, when, first_read):
     """The next attempt stores `meanwhile` when it is sent, or just before the command that would store RETRY."""
     client.flushdb()
     backend, other, results = backend_with(), backend_with(), OneTripResults(URL, {})
@@ -136,7 +136,9 @@ def state_after_retry(before, meanwhile, when):
         return send(connection, command, *args, **kwargs)
 
     store(before)
-    results.read_before_retry(lambda _: when == 'sent' and store(pending.pop()), task)
+    busy = redis.ResponseError('BUSY Redis is busy running a script') if first_read == 'refused' else None
+    with mock.patch.object(backend.client, 'get', wraps=backend.client.get, side_effect=busy):
+        results.read_before_retry(lambda _: when == 'sent' and store(pending.pop()), task)
     send = redis.Connection.send_packed_command
     with mock.patch.object(redis.Connection, 'send_packed_command', send_later):
         results.store(RedisBackend.store_result, backend, 'retried', ValueError(), 'RETRY', request=task.request)
