@@ -97,8 +97,10 @@ async function applyLoad({ spec, workload }: MatrixWorker, fault: Fault): Promis
   if (spec.load === 'idle' && fault.startsWorkers !== true) return;
   const before = workload.records().length;
   if (spec.load === 'long') await workload.send(['Long']);
-  // If clients cannot send during the fault, the backlog must outlast it, even if it begins late.
-  await workload.sendMix(fault.blocksClients ? (slotsOf(spec) * (fault.seconds + 30)) / TASK_SECONDS : 8);
+  // If clients cannot send during the fault, the backlog must outlast it, even if it begins late. What remains delays
+  // the task that shows the recovery, most for greenlets: Celery opens a connection to Redis for each of their tasks.
+  const freeSlots = Math.max(1, slotsOf(spec) - Number(spec.load === 'long'));
+  await workload.sendMix(fault.blocksClients ? (freeSlots * (fault.seconds + 30)) / TASK_SECONDS : 8);
   if (fault.startsWorkers) return;
   const running = () =>
     workload
