@@ -22,6 +22,7 @@ import { plainConnection, realisticConnection, withAccount } from '../../support
 import { launchCelery, startLaunched, type LaunchOptions } from '../../support/launched-celery.ts';
 import { BASELINE_PYTHON, NEWEST_PYTHON, OLDEST_PYTHON } from '../../support/python/interpreters.ts';
 import { redisFixture } from '../../support/redis/fixture.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { freePort } from '../../../tools/cluster/free-port.ts';
 import { inFullRun } from '../../support/vitest/full-run.ts';
 
@@ -276,3 +277,16 @@ test.each<CeleryRelease>(['5.2.7', '5.7.0'])(
     }
   },
 );
+
+test('a slow task router times out under eventlet too, instead of crashing the worker', async () => {
+  const source = `
+import eventlet; eventlet.monkey_patch()
+import time
+from arpeggio_launcher.user_app import app_routes
+app_routes.MAX_SECONDS = .01
+app.conf.task_routes = [lambda *args, **options: time.sleep(60)]
+print(app_routes.AppRoutes(app).tasks['add']['doubt'])`;
+  const env = { PYTHONPATH: join(REPOSITORY, 'python') };
+  const options = { app, connection: redis.connection(), requirements: withGreenPools, env };
+  expect(await runPython(options, source)).toBe('the router timed out');
+});
