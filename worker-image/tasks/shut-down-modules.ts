@@ -1,5 +1,6 @@
 // Runs the clean-up of the task modules in this thread: their shutdown hooks, their handlers of the stop signal, and
 // then those of `beforeExit`.
+import { createHook } from 'node:async_hooks';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
 import { currentErrorHandler, runWithOrigin } from './context.ts';
 import type { BackgroundError } from './errors/background-error.ts';
@@ -73,11 +74,21 @@ async function awaitHandlers(
 ): Promise<void> {
   const activeResources = () => Map.groupBy(process.getActiveResourcesInfo(), (type) => type);
   const before = activeResources();
+  // Counting would miss a timer of the handlers whenever another timer ends, such as one of the worker's.
+  const timers = new Map<number, NodeJS.Timeout>();
+  const tracking = createHook({
+    init: (id, type, _trigger, resource) => {
+      if (type === 'Timeout' && currentErrorHandler() === takeError) timers.set(id, resource as NodeJS.Timeout);
+    },
+    destroy: (id) => void timers.delete(id),
+  }).enable();
   await Promise.all(handlers.map((handler) => callSafely(handler, takeError)));
   const hasAdded = (): boolean =>
+    timers.values().some((timer) => timer.hasRef()) ||
     [...activeResources()].some(([type, all]) => all.length > (before.get(type)?.length ?? 0));
   do await sleep(POLL_INTERVAL_MS, undefined, { ref: false });
   while (!deadline.aborted && hasAdded());
+  tracking.disable();
 }
 
 /**

@@ -22,15 +22,19 @@ const endings: Record<string, () => void> = {
   raise: () => process.removeAllListeners('SIGTERM').kill(process.pid, 'SIGTERM'),
 };
 const ending = endings[process.env['ON_SIGTERM'] ?? ''];
-if (ending !== undefined)
+if (ending !== undefined) {
+  const poller = setInterval(() => undefined, 60_000);
   process.once(process.env['STOP_EVENT'] ?? 'SIGTERM', () => {
+    // The number of timers does not grow, although the handler starts one.
+    clearInterval(poller);
     // Libraries leave the timer of their time limit running when they exit.
     if (ending === endings['catch']) setTimeout(() => undefined, 60_000);
     setTimeout(() => {
       console.log('the handler has ended');
       ending();
-    }, 100);
+    }, 500);
   });
+}
 
 const load = randomUUID();
 const buffered: string[] = [];
