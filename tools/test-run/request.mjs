@@ -1,11 +1,11 @@
 // Reads the words after `npm test --`. Plain JavaScript, because it runs before `npm ci`.
 
-/** They need Node, Python and `redis-server`, and no root. */
-export const QUICK_SUITES = ['static', 'unit', 'golden', 'scenarios', 'conformance'];
+/** They need Node and Python, and no root. */
+export const QUICK_SUITES = ['static', 'unit', 'golden', 'scenarios'];
 /** They need Kubernetes, which Go builds, and the servers of conda-forge. */
 export const SERVER_SUITES = ['servers', 'gpu', 'integration', 'cluster'];
-/** The first three need no more than the quick suites, but would add six minutes to `npm test`. */
-export const OTHER_SUITES = ['end-to-end', 'cli', 'simulation', ...SERVER_SUITES];
+/** The first four need at most `redis-server` besides, but would add seven minutes to `npm test`. */
+export const OTHER_SUITES = ['conformance', 'end-to-end', 'cli', 'simulation', ...SERVER_SUITES];
 export const SUITES = [...QUICK_SUITES, ...OTHER_SUITES];
 
 export const USAGE = `usage: npm test -- [WHICH SUITES] [WHICH FILES] [--full] [--shard=I/N] [--repeat=N] [--list] [--keep-times]

@@ -48,7 +48,12 @@ test.each<[why: string, change: Change, words: string[], lacks: RegExp[]]>([
   ['has an old Go that fetches a newer one', { says: { go: 'go1.22.3\nauto' } }, all, []],
   ['has a Go too old to fetch a newer one', { says: { go: 'go1.19.8' } }, all, [/^Go /]],
   ['has an old Python', { says: { python3: 'Python 3.9.2' } }, all, [/^Python 3\.11 or newer/]],
-  ['lacks a package and root', { without: ['redis-server'], isRoot: false }, [], [/sudo apt-get install redis/]],
+  [
+    'lacks a package and root',
+    { without: ['redis-server'], isRoot: false },
+    ['conformance'],
+    [/sudo apt-get install redis/],
+  ],
   ['lacks a package and apt', { without: ['promtool', 'apt-get'] }, all, [/^promtool.*on Debian it is prometheus/]],
   ['has no Docker engine', { without: ['docker'] }, all, []],
   [

@@ -128,7 +128,7 @@ test('`npm test` rejects an unknown argument instead of ignoring it', () => {
 
 test('`npm test` says which suites it left out, and how to run them', () => {
   expect(formatOmittedSuites(QUICK_SUITES).join()).toContain(
-    "left out: end-to-end, cli, simulation, servers, gpu, integration, cluster. 'npm test -- --rest'",
+    "left out: conformance, end-to-end, cli, simulation, servers, gpu, integration, cluster. 'npm test -- --rest'",
   );
   expect(formatOmittedSuites(SUITES.slice(2)).join()).toContain("'npm test -- static unit' runs them, and");
   expect(formatOmittedSuites(SUITES)).toEqual([]);
