@@ -76,13 +76,15 @@ async function awaitHandlers(
   const before = activeResources();
   // Counting would miss a timer of the handlers whenever another timer ends, such as one of the worker's.
   const timers = new Map<number, NodeJS.Timeout>();
+  // A function of its own tells these handlers from earlier hooks and handlers.
+  const origin = { takeError: (error: unknown): void => takeError(error) };
   const tracking = createHook({
     init: (id, type, _trigger, resource) => {
-      if (type === 'Timeout' && currentErrorHandler() === takeError) timers.set(id, resource as NodeJS.Timeout);
+      if (type === 'Timeout' && currentErrorHandler() === origin.takeError) timers.set(id, resource as NodeJS.Timeout);
     },
     destroy: (id) => void timers.delete(id),
   }).enable();
-  await Promise.all(handlers.map((handler) => callSafely(handler, takeError)));
+  await runWithOrigin(origin, () => Promise.all(handlers.map((handler) => callSafely(handler, takeError))));
   const hasAdded = (): boolean =>
     timers.values().some((timer) => timer.hasRef()) ||
     [...activeResources()].some(([type, all]) => all.length > (before.get(type)?.length ?? 0));
