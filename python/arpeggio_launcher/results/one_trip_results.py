@@ -4,7 +4,7 @@ For SUCCESS that saves a round trip. For RETRY it removes a race: Celery sends t
 which could then overwrite the result of that attempt.
 
 This wrapper of `store_result` stores and publishes the same bytes as Celery. A customized backend, any other state and
-any Redis error fall back to Celery's own code.
+a Redis error fall back to Celery's own code, except a temporary refusal of RETRY.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from kombu.utils.encoding import ensure_bytes
 from arpeggio_celery.effects import is_of_app
 
 from .. import replacing
-from ..connections.redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS, is_temporary_refusal
 from ..shared_with_operator import STORE_IF_FREE_LUA
 
 # Larger results skip the script: it copies its arguments, and Redis serves nobody else meanwhile.
@@ -75,13 +75,16 @@ class OneTripResults:
     ) -> Any:
         before = getattr(request, BEFORE_RETRY, None) if state == states.RETRY else None
         if (state == states.SUCCESS or before is not None) and self.can_store(backend, task_id):
-            with contextlib.suppress(*REDIS_ERRORS):
+            try:
                 value, key, text = encode_result(backend, task_id, result, state, traceback, request)
                 if before is None:
                     self._write_success(backend, key, text)
                 else:
                     self._write_retry(backend, key, text, before)
                 return value
+            except REDIS_ERRORS as error:
+                if before is not None and is_temporary_refusal(error):
+                    raise  # `repeat_if_refused` repeats the compare-and-set.
         return store_result(backend, task_id, result, state, traceback=traceback, request=request, **kwargs)
 
     def read_before_retry(self, retry: Callable[..., Any], task: Task, *args: Any, **kwargs: Any) -> Any:

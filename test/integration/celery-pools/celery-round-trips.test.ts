@@ -50,17 +50,19 @@ test.each(testedReleases)(
 
 test("a delayed write of the state RETRY never overwrites the final state of the task's next attempt", async () => {
   const rows = [
-    ['', '', 'sent', 'answered', 'RETRY'],
-    ['STARTED', 'PROGRESS', 'writing', 'answered', 'RETRY'],
-    ['FAILURE', '', 'sent', 'answered', 'RETRY'],
-    ['SUCCESS', '', 'sent', 'answered', 'SUCCESS'],
-    ['', 'SUCCESS', 'writing', 'answered', 'SUCCESS'],
-    ['STARTED', 'FAILURE', 'sent', 'answered', 'FAILURE'],
-    ['FAILURE', 'FAILURE', 'writing', 'answered', 'FAILURE'],
-    ['STARTED', 'REVOKED', 'sent', 'answered', 'REVOKED'],
-    ['STARTED', '', 'sent', 'refused', 'RETRY'],
-    ['', 'SUCCESS', 'writing', 'refused', 'SUCCESS'],
-    ['STARTED', 'FAILURE', 'sent', 'refused', 'FAILURE'],
+    ['', '', 'sent', '', 'RETRY'],
+    ['STARTED', 'PROGRESS', 'writing', '', 'RETRY'],
+    ['FAILURE', '', 'sent', '', 'RETRY'],
+    ['SUCCESS', '', 'sent', '', 'SUCCESS'],
+    ['', 'SUCCESS', 'writing', '', 'SUCCESS'],
+    ['STARTED', 'FAILURE', 'sent', '', 'FAILURE'],
+    ['FAILURE', 'FAILURE', 'writing', '', 'FAILURE'],
+    ['STARTED', 'REVOKED', 'sent', '', 'REVOKED'],
+    ['STARTED', '', 'sent', 'read', 'RETRY'],
+    ['', 'SUCCESS', 'writing', 'read', 'SUCCESS'],
+    ['STARTED', 'FAILURE', 'sent', 'read', 'FAILURE'],
+    ['', 'SUCCESS', 'writing', 'read and script', 'SUCCESS'],
+    ['STARTED', '', 'sent', 'read and script', 'RETRY'],
   ];
   const connection = plainConnection(server.url(1));
   const source = `import json, storing

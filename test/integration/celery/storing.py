@@ -17,6 +17,7 @@ from celery.backends.redis import RedisBackend
 from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.results.client_ids import ClientIdResults
 from arpeggio_launcher.results.one_trip_results import OneTripResults
+from arpeggio_launcher.results.refused_results import repeat_if_refused
 from arpeggio_launcher.shared_with_operator import STEP_ID_HEADER
 
 URL = os.environ['CELERY_RESULT_BACKEND']
@@ -119,7 +120,7 @@ def compare(url_without_scripts: str) -> None:
     print(json.dumps([of_celery, outcomes(url_without_scripts)]))
 
 
-def state_after_retry(before, meanwhile, when, first_read):
+def state_after_retry(before, meanwhile, when, refused):
     """The next attempt stores `meanwhile` when it is sent, or just before the command that would store RETRY."""
     client.flushdb()
     backend, other, results = backend_with(), backend_with(), OneTripResults(URL, {})
@@ -131,15 +132,19 @@ def state_after_retry(before, meanwhile, when, first_read):
             other.store_result('retried', ValueError() if state in ('FAILURE', 'REVOKED') else 1, state)
 
     def send_later(connection, command, *args, **kwargs):
+        if refusals and b'RETRY' in b''.join(command):
+            raise refusals.pop()
         if pending and b'RETRY' in b''.join(command):
             store(pending.pop())
         return send(connection, command, *args, **kwargs)
 
     store(before)
-    busy = redis.ResponseError('BUSY Redis is busy running a script') if first_read == 'refused' else None
+    busy = redis.ResponseError('BUSY Redis is busy running a script') if refused else None
+    refusals = [busy] if refused == 'read and script' else []
     with mock.patch.object(backend.client, 'get', wraps=backend.client.get, side_effect=busy):
         results.read_before_retry(lambda _: when == 'sent' and store(pending.pop()), task)
     send = redis.Connection.send_packed_command
     with mock.patch.object(redis.Connection, 'send_packed_command', send_later):
-        results.store(RedisBackend.store_result, backend, 'retried', ValueError(), 'RETRY', request=task.request)
+        call = (RedisBackend.store_result, backend, 'retried', ValueError(), 'RETRY')
+        repeat_if_refused(results.store, *call, request=task.request)
     return other.get_task_meta('retried', cache=False)['status']
