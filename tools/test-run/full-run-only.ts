@@ -196,7 +196,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/queues/failed-task-dead-letters.test.ts': 'each runtime on its second broker',
   'test/integration/safeguards/beside-native-celery.test.ts': 'each safeguard under each stress',
   'test/integration/worker-pools/failing-release-backlog.test.ts':
-    'each runtime on its second broker, with thousands of calls',
+    'each runtime on its second broker, with 20,000 calls',
   'test/integration/attached/worker-name.test.ts': 'further pool types and releases, and a name that pods share',
   'test/integration/attached/attached-beat.test.ts': 'further commands, and RedBeat',
   'test/integration/attached/attached-commands.test.ts': 'further commands and pool types, and Celery 5.2',

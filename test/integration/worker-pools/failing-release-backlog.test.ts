@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { V1Pod } from '@kubernetes/client-node';
-import { afterAll, beforeAll, expect, test, type TestContext } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { emptyEmbed } from '#core/celery/embed.ts';
 import { encodeSignature, signature } from '#core/celery/signature.ts';
@@ -49,12 +49,7 @@ afterAll(async () => {
 });
 
 /** A namespace whose TaskQueue and WorkerPool have its name. */
-async function openLab(
-  runtime: 'prefork' | 'TypeScript',
-  isRabbit: boolean,
-  queueSpec: object,
-  { onTestFinished }: TestContext,
-) {
+async function openLab(runtime: 'prefork' | 'TypeScript', isRabbit: boolean, queueSpec: object) {
   const { api } = cluster;
   const name = `backlog-${++labs}`;
   const connection = withBroker(server.connection(labs), isRabbit ? rabbit.url : undefined);
@@ -109,18 +104,16 @@ async function openLab(
   };
 }
 
-// Each row waits for rollouts and for status, so they run at once.
-test.concurrent.for([
+test.each([
   { runtime: 'TypeScript', broker: 'RabbitMQ', calls: 300, maxKept: 100 },
   { runtime: 'prefork', broker: 'Redis', calls: 300, maxKept: 100 },
-  // Both runtimes keep calls with the same script, so one row covers the default bound.
   ...inFullRun({ runtime: 'TypeScript', broker: 'Redis', calls: 20_000, maxKept: undefined }),
-  ...inFullRun({ runtime: 'prefork', broker: 'RabbitMQ', calls: 2_000, maxKept: 500 }),
+  ...inFullRun({ runtime: 'prefork', broker: 'RabbitMQ', calls: 20_000, maxKept: undefined }),
 ] as const)(
   'a failing release of a $runtime pool on $broker delays none of $calls waiting calls, keeps as many as it may, and counts the rest',
   { timeout: 1_800_000 },
-  async ({ runtime, broker, calls, maxKept }, context) => {
-    const lab = await openLab(runtime, broker === 'RabbitMQ', maxKept ? { deadLetters: { maxKept } } : {}, context);
+  async ({ runtime, broker, calls, maxKept }) => {
+    const lab = await openLab(runtime, broker === 'RabbitMQ', maxKept ? { deadLetters: { maxKept } } : {});
     const first = await lab.release('shop:1');
     await lab.send('score', 20, 'before');
     await expect.poll(lab.pool, patiently).toHaveProperty('releaseHealth.workingSince');
