@@ -1,5 +1,5 @@
 # The worker image with the tasks of all examples. Name the one that npm run deploy has pushed:
-#   docker build --build-arg WORKER_IMAGE=REGISTRY/arpeggio/worker:0.11.0 -t REGISTRY/examples:1 examples
+#   docker build --build-arg WORKER_IMAGE=REGISTRY/arpeggio/worker:0.12.0 -t REGISTRY/examples:1 examples
 ARG WORKER_IMAGE
 FROM ${WORKER_IMAGE}
 

@@ -25,7 +25,7 @@ metadata:
   name: cpu
 spec:
   queues: [default]
-  image: ghcr.io/arpeggio-dev/examples:0.11.0
+  image: ghcr.io/arpeggio-dev/examples:0.12.0
   concurrency: 2 # tasks at once in each pod
   autoscaling: { minReplicas: 0, maxReplicas: 3, scaleDownDelay: 30s }
   resources:
@@ -38,7 +38,7 @@ metadata:
   name: gpu
 spec:
   queues: [gpu]
-  image: ghcr.io/arpeggio-dev/examples:0.11.0
+  image: ghcr.io/arpeggio-dev/examples:0.12.0
   # Its pods can only run on a node with a GPU. The demo's GPUs are simulated, so there is nothing to check.
   accelerator: { resource: nvidia.com/gpu, count: 1, check: Skip }
   # With startAhead a pod starts while the steps before train_model run. It waits for two minutes at most.
@@ -53,7 +53,7 @@ metadata:
   name: images
 spec:
   queues: [images]
-  image: ghcr.io/arpeggio-dev/examples:0.11.0
+  image: ghcr.io/arpeggio-dev/examples:0.12.0
   concurrency: 2
   autoscaling: { minReplicas: 0, maxReplicas: 1, scaleDownDelay: 30s } # one pod: its tasks share scratch files
   resources:

@@ -1,4 +1,4 @@
-# The operator. Build at the top of the repository: docker build -f operator/Dockerfile -t ghcr.io/arpeggio-dev/operator:0.11.0 .
+# The operator. Build at the top of the repository: docker build -f operator/Dockerfile -t ghcr.io/arpeggio-dev/operator:0.12.0 .
 # To build without a network, replace the build stage: --build-context build=<folder> with the files that the last stage copies.
 # Both images are pinned, so that the same files always give the same build.
 # npm run generate copies the two lines from scripts/images/base-images.Dockerfile.
@@ -14,7 +14,7 @@ COPY . .
 RUN node scripts/bundle.ts
 
 FROM ${BASE_IMAGE}
-LABEL org.opencontainers.image.version="0.11.0"
+LABEL org.opencontainers.image.version="0.12.0"
 # The Node that the tests run on. That of NODE_IMAGE may be older.
 COPY --from=build /src/node_modules/node-linux-*/bin/node /usr/local/bin/node
 # Node needs libatomic, which the base does not have.

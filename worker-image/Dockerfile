@@ -1,5 +1,5 @@
 # The image of the worker. Build it from the top folder of the repository:
-#   docker build -f worker-image/Dockerfile -t ghcr.io/arpeggio-dev/worker:0.11.0 .
+#   docker build -f worker-image/Dockerfile -t ghcr.io/arpeggio-dev/worker:0.12.0 .
 # Tasks are the modules below /app/tasks: copy them there in an image made FROM this one, or mount them.
 # To build without a network, replace the build stage by a folder that has the files that the last stage copies:
 #   --build-context build=<folder>
@@ -17,7 +17,7 @@ COPY . .
 RUN node scripts/bundle.ts
 
 FROM ${BASE_IMAGE}
-LABEL org.opencontainers.image.version="0.11.0"
+LABEL org.opencontainers.image.version="0.12.0"
 # The Node that the tests run on. That of NODE_IMAGE may be older.
 COPY --from=build /src/node_modules/node-linux-*/bin/node /usr/local/bin/node
 # Node needs libatomic, which the base does not have.

@@ -12,7 +12,7 @@ metadata:
 spec:
   queues: [timed]
   runtime: Celery
-  image: ghcr.io/arpeggio-dev/celery-app:0.11.0
+  image: ghcr.io/arpeggio-dev/celery-app:0.12.0
   celery:
     app: timetable
     failOnStartupError: true

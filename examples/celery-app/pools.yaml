@@ -35,7 +35,7 @@ metadata:
 spec:
   queues: [default]
   runtime: Celery
-  image: ghcr.io/arpeggio-dev/celery-app:0.11.0
+  image: ghcr.io/arpeggio-dev/celery-app:0.12.0
   celery: { app: tasks, failOnStartupError: true, args: [--loglevel=INFO] }
   concurrency: 2 # processes in each pod
   autoscaling: { minReplicas: 0, maxReplicas: 3, scaleDownDelay: 30s }
@@ -47,7 +47,7 @@ metadata:
 spec:
   queues: [gpu]
   runtime: Celery
-  image: ghcr.io/arpeggio-dev/celery-app:0.11.0
+  image: ghcr.io/arpeggio-dev/celery-app:0.12.0
   celery: { app: tasks, failOnStartupError: true, args: [--loglevel=INFO] }
   accelerator: { count: 1, check: Skip } # one nvidia.com/gpu for each pod; the demo's are simulated, so there is nothing to check
   autoscaling: { minReplicas: 0, maxReplicas: 2, scaleDownDelay: 30s }
@@ -59,7 +59,7 @@ metadata:
 spec:
   queues: [io]
   runtime: Celery
-  image: ghcr.io/arpeggio-dev/celery-app:0.11.0
+  image: ghcr.io/arpeggio-dev/celery-app:0.12.0
   celery: { app: tasks, failOnStartupError: true, pool: threads, args: [--loglevel=INFO] } # these tasks mostly wait
   concurrency: 20
   autoscaling: { minReplicas: 0, maxReplicas: 2, scaleDownDelay: 30s }

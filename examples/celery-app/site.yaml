@@ -10,7 +10,7 @@ spec:
     spec:
       containers:
         - name: site
-          image: ghcr.io/arpeggio-dev/celery-app:0.11.0
+          image: ghcr.io/arpeggio-dev/celery-app:0.12.0
           command: [python, web.py, runserver, --noreload, '0.0.0.0:8000']
           env:
             - name: CELERY_BROKER_URL

@@ -11,5 +11,5 @@ metadata:
   name: releases
 spec:
   queues: [releases]
-  image: ghcr.io/arpeggio-dev/examples:0.11.0
+  image: ghcr.io/arpeggio-dev/examples:0.12.0
   autoscaling: { minReplicas: 0, maxReplicas: 2 } # no pod while a run waits for its approval or its permit

@@ -18,5 +18,5 @@ metadata:
   name: words
 spec:
   queues: [words]
-  image: ghcr.io/arpeggio-dev/examples:0.11.0
+  image: ghcr.io/arpeggio-dev/examples:0.12.0
   autoscaling: { minReplicas: 0, maxReplicas: 3 }

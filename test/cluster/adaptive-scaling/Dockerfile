@@ -1,4 +1,4 @@
 # The TypeScript task of `adaptive-scaling.test.ts`.
-ARG WORKER_IMAGE=ghcr.io/arpeggio-dev/worker:0.11.0
+ARG WORKER_IMAGE=ghcr.io/arpeggio-dev/worker:0.12.0
 FROM ${WORKER_IMAGE}
 COPY timed-tasks.ts /app/tasks/
