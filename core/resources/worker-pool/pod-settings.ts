@@ -10,6 +10,7 @@ import { gpuCheckSchema, gpuClaimSchema } from './gpus.ts';
 import { labelKey, labelValue, placementSettings } from './pod-placement.ts';
 import { livenessProbeSchema, portsSchema, probeSchema } from './pod-ports-and-probe.ts';
 import { environmentSourcesSchema, volumesSchema } from './pod-volumes.ts';
+import { acceleratorContainerSchema, neededSidecarsSchema } from './servers.ts';
 
 const text = () => z.string().min(1).max(253);
 
@@ -73,6 +74,7 @@ const acceleratorSchema = z.strictObject({
         'devices, in CUDA_VISIBLE_DEVICES or ROCR_VISIBLE_DEVICES. By default, every task sees all devices. Needs ' +
         'celery.pool: prefork, and spec.concurrency x perTask must equal accelerator.count.',
     ),
+  container: acceleratorContainerSchema,
   check: gpuCheckSchema,
   claim: gpuClaimSchema,
   products: z
@@ -256,8 +258,9 @@ export const podSettings = {
   sidecars: sidecarsSchema
     .exactOptional()
     .describe(
-      'Containers beside the worker, such as a proxy for a database. They start before initContainers, and stop after the worker has finished its tasks.',
+      'Containers beside the worker, such as a proxy for a database. They start before initContainers, unless they are neededSidecars, and stop after the worker has finished its tasks.',
     ),
+  neededSidecars: neededSidecarsSchema,
   initContainers: initContainersSchema
     .meta(initContainerRules)
     .exactOptional()

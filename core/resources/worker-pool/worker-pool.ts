@@ -28,6 +28,7 @@ import {
   startBeforeExpirySchema,
 } from './start-ahead.ts';
 import { recentFailuresSchema, releaseHealthSchema, undoFailingReleaseSchema } from './release-health.ts';
+import { serverRules } from './servers.ts';
 import { startupStatusSchema } from './startup-status.ts';
 import { templateStatusSchema } from './template-status.ts';
 import { workloadRefRule, workloadRefSchema, workloadStatusSchema } from './workload-ref.ts';
@@ -243,6 +244,7 @@ export const workerPoolSpecSchema = z
       },
       ...celeryRules,
       ...portRules,
+      ...serverRules,
       gpuClaimRule,
       workloadRefRule,
     ],

@@ -741,6 +741,12 @@ spec:
                       maximum: 64
                       format: int64
                       nullable: true
+                    container:
+                      description: The sidecar that gets the devices instead of the worker, such as a model server. It also gets the shared memory and resourceClaims, and counts as one of neededSidecars. The worker cannot check or measure these devices.
+                      type: string
+                      minLength: 1
+                      maxLength: 63
+                      nullable: true
                     check:
                       description: What happens if the GPUs of a pod do not work. Workers check NVIDIA GPUs before their first task, and every few seconds afterwards. For other devices only the health that the device plugin reports is known. Report, the default, shows the result in the condition GpusUsable. With Require, such a pod also takes no tasks, and a release whose pods fail the check counts as failed. Skip turns off the check and the measurement, as for simulated GPUs.
                       type: string
@@ -2604,7 +2610,7 @@ spec:
                       message: give exactly one of exec, httpGet, tcpSocket and grpc
                   nullable: true
                 sidecars:
-                  description: Containers beside the worker, such as a proxy for a database. They start before initContainers, and stop after the worker has finished its tasks.
+                  description: Containers beside the worker, such as a proxy for a database. They start before initContainers, unless they are neededSidecars, and stop after the worker has finished its tasks.
                   maxItems: 8
                   type: array
                   items:
@@ -3279,6 +3285,16 @@ spec:
                   x-kubernetes-list-map-keys:
                     - name
                   nullable: true
+                neededSidecars:
+                  description: The sidecars that tasks cannot run without, such as a model server. A pod takes tasks only while they are ready. If a task fails and one of them then refuses connections, the attempt counts as lost. Each must have a port, or a probe over the network. Those of spec.sidecars start after initContainers.
+                  maxItems: 8
+                  type: array
+                  items:
+                    type: string
+                    minLength: 1
+                    maxLength: 63
+                  x-kubernetes-list-type: set
+                  nullable: true
                 initContainers:
                   description: Containers that run to completion, in this order, before the worker starts.
                   maxItems: 8
@@ -3951,6 +3967,14 @@ spec:
                   message: 'readinessProbe.httpGet.port does not match a name in ports: add the port there, or write its number without quotes'
                 - rule: '!(has(self.readinessProbe) && has(self.readinessProbe.tcpSocket) && type(self.readinessProbe.tcpSocket.port) == string) || (self.runtime != ''Celery'' && self.readinessProbe.tcpSocket.port == ''health'') || (has(self.ports) && self.ports.exists(each, each.name == self.readinessProbe.tcpSocket.port))'
                   message: 'readinessProbe.tcpSocket.port does not match a name in ports: add the port there, or write its number without quotes'
+                - rule: '!(has(self.accelerator) && has(self.accelerator.container)) || (has(self.sidecars) ? self.sidecars.exists(each, each.name == self.accelerator.container) : has(self.workloadRef))'
+                  message: 'accelerator.container must be the name of an entry of sidecars: add that entry, or leave container out to give the devices to the worker'
+                - rule: '!has(self.neededSidecars) || self.neededSidecars.all(name, (has(self.sidecars) ? self.sidecars.exists(each, each.name == name) : has(self.workloadRef)))'
+                  message: 'each of neededSidecars must be the name of an entry of sidecars: add that entry, or remove the name'
+                - rule: '!has(self.sidecars) || self.sidecars.all(each, !((has(self.accelerator) && has(self.accelerator.container) && self.accelerator.container == each.name) || (has(self.neededSidecars) && each.name in self.neededSidecars)) || (has(each.ports) && each.ports.exists(port, port.protocol == ''TCP'')) || (has(each.startupProbe) && (has(each.startupProbe.httpGet) || has(each.startupProbe.tcpSocket))) || (has(each.readinessProbe) && !has(each.readinessProbe.exec)) || (has(each.livenessProbe) && !has(each.livenessProbe.exec)))'
+                  message: 'the worker cannot tell whether the sidecar in accelerator.container or neededSidecars is ready: give that sidecar a readinessProbe with httpGet, tcpSocket or grpc, or a TCP port in ports'
+                - rule: '!(has(self.accelerator) && has(self.accelerator.container)) || !has(self.accelerator.perTask)'
+                  message: 'accelerator.perTask divides the devices among the worker''s processes, which have none with accelerator.container: remove one of the two'
                 - rule: '!has(self.accelerator) || !has(self.accelerator.claim) || has(self.workloadRef) || (has(self.resourceClaims) && self.resourceClaims.exists(each, each.name == self.accelerator.claim))'
                   message: 'accelerator.claim must be the name of an entry of resourceClaims: add that entry, or leave claim out'
                 - rule: self.runtime == 'Celery' || !has(self.workloadRef)
