@@ -361,6 +361,8 @@ export const settingsSafeReasons = {
   RoutesDiffer: 'The app routes a task to a queue, but the routes of the TaskQueues, which Workflows follow, do not.',
   SilentAtZero:
     "The operator cannot read the app's remote control commands, so the pool answers no ping while it has no pod.",
+  CallsRunAlone:
+    'A BatchTask gets no batches, because its class has its own __call__ and does not set batch_through_call.',
   TimeLimitsIgnored:
     'Tasks that are not async def have time limits, which the pool asyncio cannot enforce; the message names them.',
   PoolTypeDiffers:

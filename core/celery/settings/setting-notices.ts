@@ -18,6 +18,10 @@ const messages = {
   TimeLimitsIgnored: (tasks) =>
     `the time limits of ${tasks.join(', ')} have no effect, because the pool asyncio runs tasks that are not ` +
     'async def in threads: define them with async def, or route them to a pool with prefork',
+  CallsRunAlone: (tasks) =>
+    `the calls of ${tasks.join(', ')} run alone and not in batches, because the class has its own __call__, which ` +
+    "expects one call: if that __call__ only sets up a context, as Flask's does, set batch_through_call=True on the " +
+    'task, and it surrounds each batch',
   PoolTypeDiffers: (types) =>
     `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` +
     'set spec.celery.pool to that value, or remove worker_pool from the app',

@@ -42,6 +42,22 @@ export interface AttemptEvent {
    * (`core/celery/headers/merged-call.ts`).
    */
   readonly mergedInto?: string;
+  /** Set for a call of a task that batches single calls, also if the call was alone. */
+  readonly batch?: AttemptBatch;
+}
+
+/** The batch of single calls in which an attempt began. Each of its calls reports it. */
+export interface AttemptBatch {
+  /** The number of calls when the batch was formed. */
+  readonly size: number;
+  /** The largest batch that the task declares. */
+  readonly limit: number;
+  /** How long the worker held this call before the batch began. */
+  readonly heldMs: number;
+  /** The worker's own lower limit, since a batch timed out although its calls then succeeded alone. */
+  readonly reducedTo?: number | undefined;
+  /** Set once a run of the whole batch has decided nothing, so that its calls run again. */
+  readonly isSplit?: true;
 }
 
 /**

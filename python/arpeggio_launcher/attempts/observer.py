@@ -18,6 +18,7 @@ from ..endings.ending import Ending
 from ..shared_with_operator import MAX_ERROR_CHARACTERS
 from ..step_ids import is_of_workflow, replaced_step_of, step_id_of
 from ..unique.outcome import primary_of
+from ..user_app.batched_tasks import batch_size_of
 from .canvas_links import add_canvas_links
 from .record import Attempt, Record
 
@@ -35,6 +36,20 @@ class AttemptObserver:
 
     def on_start(self, request: Request) -> None:
         self._record.began(self._attempt_of(request))
+
+    def on_batch(self, request: Request, size: int, held_seconds: float, reduced_to: int | None = None) -> None:
+        """Call this before the request starts, also in a batch of one. See `AttemptBatch` in `attempt-event.ts`."""
+        task = request.task
+        batch = {'size': size, 'limit': batch_size_of(task) or task.batch_size, 'heldMs': round(held_seconds * 1000)}
+        if reduced_to is not None:
+            batch['reducedTo'] = reduced_to
+        attempt = self._attempt_of(request)
+        attempt.event = {**attempt.event, 'batch': batch}
+
+    def on_split(self, request: Request) -> None:
+        """Call this before the request ends. The event is replaced, because another thread may be encoding it."""
+        attempt = self._attempt_of(request)
+        attempt.event = {**attempt.event, 'batch': {**attempt.event['batch'], 'isSplit': True}}
 
     def on_early_ack(self, request: Request) -> None:
         """Call this before the acknowledgement. Otherwise the operator would send a step again if this worker died."""

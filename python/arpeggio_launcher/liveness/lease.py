@@ -30,6 +30,7 @@ from ..signature_check import differing
 from ..startup.hooks import StartupHooks
 from ..startup.native_threads import allocate_lock
 from ..suspects.isolation import Isolation
+from ..user_app.batched_tasks import own_call_classes
 from .reachability import Reachability
 from .work_done import WorkDone
 
@@ -127,7 +128,7 @@ class Lease:
             'keepsResultBackend': self.pod.keeps_result_store,
             **refused_writes.report(),
             **self.reachability.report(),
-            'concerns': {**self.concerns, 'SignaturesDiffer': differing[:5]} if differing else self.concerns,
+            'concerns': {**self.concerns, **_later_concerns()},
         }
         room = self.isolation.room()
         if room is not None:
@@ -189,3 +190,10 @@ class Lease:
         self.instructions.update(cordon_ms, bool(has_withdrawn), queue_rules)
         if not (cordon_ms > 0 or has_withdrawn or queue_rules):
             self._register_at = time.monotonic() + REGISTER_SECONDS
+
+
+def _later_concerns() -> dict[str, list[str]]:
+    """Those that the worker may find after it has checked the app's settings."""
+    unbatched = sorted(f'{task} (class {name})' for task, name in own_call_classes.copy().items())
+    found = {'SignaturesDiffer': differing, 'CallsRunAlone': unbatched}
+    return {reason: names[:5] for reason, names in found.items() if names}

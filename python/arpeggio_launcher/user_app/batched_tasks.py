@@ -6,6 +6,9 @@ import sys
 
 from celery import Task
 
+# By the name of a `BatchTask`, the class whose own `__call__` makes its calls run alone. The lease reports them.
+own_call_classes: dict[str, str] = {}
+
 
 def is_batch_task(task: Task) -> bool:
     return hasattr(task, 'arpeggio_function')

@@ -2,7 +2,13 @@
 // aggregates them into counts, failure groups and costs.
 import { ChurnMap } from '#core/base/churn-map.ts';
 import type { AttemptEnd } from '#core/tasks/attempts/attempt-end.ts';
-import { eventLimits, eventTimes, replacesHeader, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
+import {
+  eventLimits,
+  eventTimes,
+  replacesHeader,
+  type AttemptBatch,
+  type AttemptEvent,
+} from '#core/tasks/attempts/attempt-event.ts';
 import type { EventBatchWriter } from '#core/tasks/attempts/event-batch.ts';
 import { errorText } from '#core/base/error-text.ts';
 import { msOf } from '#core/base/iso-date.ts';
@@ -43,6 +49,8 @@ export class AttemptEventReporter {
   readonly #options: AttemptEventReporterOptions;
   readonly #running = new ChurnMap<Delivery, Attempt>();
   readonly #batches: AttemptEventBatcher;
+  /** The batches of single calls whose attempts are about to begin. */
+  readonly #joined = new WeakMap<Delivery, AttemptBatch>();
   #changed: Attempt[] = [];
   #isClosed = false;
   #stopTimer: (() => void) | undefined;
@@ -54,6 +62,17 @@ export class AttemptEventReporter {
     this.#options = { ...options, nowMs: () => nowMs() - (clockOffsetMs?.() ?? 0) };
     this.#batches = new AttemptEventBatcher({ worker, ...pod, startedAtMs: Math.floor(nowMs()) }, readMemory);
     if (options.gpus) options.gpus.onReading = (reading) => this.#batches.addGpuSample(reading, this.#running);
+  }
+
+  /** Call this before `began`, also for a batch of one. */
+  joinedBatch(delivery: Delivery, batch: AttemptBatch): void {
+    this.#joined.set(delivery, batch);
+  }
+
+  /** Call this before `ended`. */
+  batchWasSplit(delivery: Delivery): void {
+    const event = this.#running.get(delivery)?.event;
+    if (event?.batch !== undefined) event.batch = { ...event.batch, isSplit: true };
   }
 
   began(delivery: Delivery, message: TaskMessage, mergedInto?: string): void {
@@ -73,6 +92,8 @@ export class AttemptEventReporter {
     if (message.parentId !== null) attempt.event.parentId = message.parentId;
     if (mergedInto !== undefined) attempt.event.mergedInto = mergedInto;
     if (message.eta !== null) attempt.event.dueAtMs = Math.floor(msOf(message.eta));
+    const batch = this.#joined.get(delivery);
+    if (batch !== undefined) attempt.event.batch = batch;
     this.#running.set(delivery, attempt);
     this.#markChanged(attempt);
     // A suspect may kill this worker before the next batch is due.
