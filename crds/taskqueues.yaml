@@ -906,6 +906,7 @@ spec:
                           - OutOfMemory
                           - TaskRunsLong
                           - KeyBurst
+                          - BatchesReduced
                           - Burst
                           - Draining
                           - Overload
@@ -931,7 +932,7 @@ spec:
                           type: string
                           maxLength: 255
                       count:
-                        description: 'How many tasks are affected: running, retried, failed, killed, arrived, waiting, or in the latest generation of a loop. With Contention: the number of pods.'
+                        description: 'How many tasks are affected: running, retried, failed, killed, arrived, waiting, or in the latest generation of a loop. With Contention: the number of pods. With BatchesReduced: the new batch size.'
                         type: integer
                         minimum: 0
                         maximum: 2147483647

@@ -2,6 +2,7 @@
 // together with gauges that are computed at that moment.
 import type { KeptStatus } from '#core/resources/trimmed.ts';
 import { collectDefaultMetrics, Counter, Gauge, Histogram, Registry } from 'prom-client';
+import { addBatchCounts, batchCountsOf, type BatchCounts } from '#core/tasks/attempts/aggregate/batch-counts.ts';
 import type { EndedAttempt } from '#core/tasks/attempts/aggregate/recorded-attempt.ts';
 import { countedOutcomeOf, countedOutcomes } from '#core/tasks/attempts/aggregate/tally.ts';
 import { costParts, type Charges, type CostPart } from '#core/reports/cost/charges.ts';
@@ -117,11 +118,21 @@ export class PrometheusMetrics implements Telemetry {
     // Also increments by 0: Prometheus sees no increase in a series that begins with the first failure.
     for (const outcome of countedOutcomes)
       this.#count('arpeggio_task_attempts_total', { ...labels, outcome }, byOutcome.get(outcome)?.length ?? 0);
-    for (const { state, beganAtMs, endedAtMs, waitedMs } of attempts) {
+    let batching: BatchCounts | undefined;
+    for (const { state, beganAtMs, endedAtMs, waitedMs, batch } of attempts) {
       if (state === 'Succeeded')
         this.#observe('arpeggio_task_attempt_run_seconds', labels, (endedAtMs - beganAtMs) / 1_000);
       if (waitedMs !== undefined) this.#observe('arpeggio_task_attempt_wait_seconds', labels, waitedMs / 1_000);
+      if (batch !== undefined) batching = addBatchCounts(batching, batchCountsOf(batch));
     }
+    if (batching !== undefined) this.#countBatches(labels, batching);
+  }
+
+  #countBatches(labels: TaskSeries, { batches, split, calls, capacity }: BatchCounts): void {
+    this.#count('arpeggio_task_batches_total', { ...labels, outcome: 'whole' }, batches - split);
+    this.#count('arpeggio_task_batches_total', { ...labels, outcome: 'split' }, split);
+    this.#count('arpeggio_task_batch_calls_total', labels, calls);
+    this.#count('arpeggio_task_batch_capacity_total', labels, capacity);
   }
 
   recordRead(namespace: string, gaps: number): void {
@@ -242,6 +253,14 @@ export class PrometheusMetrics implements Telemetry {
       this.#counters.get('arpeggio_task_attempts_total')?.remove({ ...labels, outcome });
     this.#histograms.get('arpeggio_task_attempt_run_seconds')?.remove(labels);
     this.#histograms.get('arpeggio_task_attempt_wait_seconds')?.remove(labels);
+    this.#forgetBatches(labels);
+  }
+
+  #forgetBatches(labels: TaskSeries): void {
+    for (const outcome of ['whole', 'split'])
+      this.#counters.get('arpeggio_task_batches_total')?.remove({ ...labels, outcome });
+    this.#counters.get('arpeggio_task_batch_calls_total')?.remove(labels);
+    this.#counters.get('arpeggio_task_batch_capacity_total')?.remove(labels);
   }
 
   #count<Name extends MetricOf<'Counter'>>(name: Name, labels: LabelsOf<Name>, by: number): void {

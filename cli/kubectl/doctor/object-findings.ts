@@ -179,7 +179,12 @@ function findingOf(found: Found, namespaceSuffix: string, runsByName: ReadonlyMa
 }
 
 /** Tasks wait for these causes, as they may in any queue, and nothing shows that anything is broken. */
-const harmlessCauses: ReadonlySet<Found['why']['cause']> = new Set(['Burst', 'KeyBurst', 'TaskRunsLong']);
+const harmlessCauses: ReadonlySet<Found['why']['cause']> = new Set([
+  'Burst',
+  'KeyBurst',
+  'TaskRunsLong',
+  'BatchesReduced',
+]);
 
 /** `Bad` needs evidence of harm: something has failed, or work does not get done. */
 function stateOf({ kind, level, isUncertain, why: { cause } }: Found): Finding['state'] {

@@ -1,6 +1,6 @@
 // The `kubectl arpeggio tasks show ID` subcommand: prints the latest attempt of a task, with its job, traceback and
 // log.
-import type { TaskAttempt } from '#core/tasks/attempts/show/show-attempt.ts';
+import { batchText, type TaskAttempt } from '#core/tasks/attempts/show/show-attempt.ts';
 import { secondsText } from '#core/tasks/attempts/show/task-object.ts';
 import { plainLine, plainText } from '#core/base/plain-text.ts';
 import { adviceFor } from '#core/reports/why/runs/attempt-advice.ts';
@@ -58,5 +58,6 @@ function attemptDetails(attempt: TaskAttempt): Readonly<Record<string, string | 
     Due: dueTime,
     Waited: waited && `${waited}${attempt.waitEstimated === true ? ', estimated from the depth of the queue' : ''}`,
     Ran: secondsText(attempt.runSeconds),
+    Batch: batchText(attempt),
   };
 }

@@ -299,12 +299,31 @@ export const metrics = {
       'How long attempts on workers of pools waited before they started, counted from their eta. Without an eta, ' +
       'the wait is estimated from the depth of the queue. Attempts whose wait is unknown are not counted.',
   },
+  arpeggio_task_batches_total: {
+    type: 'Counter',
+    labels: ['namespace', 'task', 'outcome'],
+    help:
+      'Batches of single calls, including those of one call. The outcome is `split` if the run of the batch failed ' +
+      'and its calls ran again, and otherwise `whole`. Each call that ends adds its share, so the value may be a fraction.',
+  },
+  arpeggio_task_batch_calls_total: {
+    type: 'Counter',
+    labels: ['namespace', 'task'],
+    help: 'The calls in those batches. Divide its rate by that of `arpeggio_task_batches_total` for the average size.',
+  },
+  arpeggio_task_batch_capacity_total: {
+    type: 'Counter',
+    labels: ['namespace', 'task'],
+    help:
+      'The calls that those batches had room for. Divide the rate of `arpeggio_task_batch_calls_total` by its rate ' +
+      'to see how full batches are.',
+  },
   arpeggio_task_record_gaps_total: {
     type: 'Counter',
     labels: ['namespace'],
     help:
       "Number of times that workers' reports of started and ended tasks were lost before the operator read " +
-      'them. The three `arpeggio_task_attempt*` metrics then undercount.',
+      'them. The metrics `arpeggio_task_attempt*` and `arpeggio_task_batch*` then undercount.',
   },
   arpeggio_pool_tasks_ended_total: {
     type: 'Counter',

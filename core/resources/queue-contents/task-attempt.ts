@@ -54,7 +54,9 @@ export const taskAttemptSchema = z
       .exactOptional(),
     waitSeconds: z
       .number()
-      .describe('How long the task waited between becoming due and starting. Absent if it is unknown.')
+      .describe(
+        'How long the task waited between becoming due and starting, also for its batch. Absent if it is unknown.',
+      )
       .exactOptional(),
     waitEstimated: z
       .boolean()
@@ -62,6 +64,14 @@ export const taskAttemptSchema = z
         "True if waitSeconds is estimated from the age of the queue's oldest message, because messages have no " +
           'timestamp.',
       )
+      .exactOptional(),
+    batch: z
+      .strictObject({
+        size: z.int().min(1).describe('The number of calls when the batch was formed.'),
+        limit: z.int().min(1).describe('The largest batch that the task allows.'),
+        split: z.boolean().describe('True if the run of the whole batch failed, so that its calls ran again.'),
+      })
+      .describe('The batch in which the attempt began. Absent unless the task batches single calls.')
       .exactOptional(),
     error: z
       .string()

@@ -24,6 +24,15 @@ const statisticsFields = {
         'no waiting time is known.',
     )
     .exactOptional(),
+  batches: z
+    .strictObject({
+      count: z.int().min(0).describe('How many batches were formed, including those of one call.'),
+      split: z.int().min(0).describe('How many of them failed as a whole, so that their calls ran again.'),
+      meanSize: z.number().describe('The average number of calls in a batch.'),
+      limit: z.number().describe('The largest batch that the task allows, or its average if that has changed.'),
+    })
+    .describe('How full the batches were. Absent unless the task batches single calls.')
+    .exactOptional(),
 };
 
 const release = z.strictObject({

@@ -17,6 +17,7 @@ export const taskCauses = [
   'OutOfMemory',
   'TaskRunsLong',
   'KeyBurst',
+  'BatchesReduced',
 ] as const;
 
 export const diagnosisLimits = { diagnoses: 8, taskIds: 10, characters: 255 } as const;
@@ -59,7 +60,7 @@ const diagnosisSchema = z
       .exactOptional()
       .describe(
         'How many tasks are affected: running, retried, failed, killed, arrived, waiting, or in the latest ' +
-          'generation of a loop. With Contention: the number of pods.',
+          'generation of a loop. With Contention: the number of pods. With BatchesReduced: the new batch size.',
       ),
     total: count()
       .exactOptional()

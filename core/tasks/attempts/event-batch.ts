@@ -4,7 +4,7 @@ import { truncateText } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { fieldsOf, jsonIn } from '#core/base/json-fields.ts';
 import { parseGpuSamples, type GpuSample } from '#core/pools/gpu-use.ts';
-import { eventTtlMs, eventLimits, type AttemptEvent } from './attempt-event.ts';
+import { eventTtlMs, eventLimits, type AttemptBatch, type AttemptEvent } from './attempt-event.ts';
 import { parseCanvasLinks } from './jobs/canvas-links.ts';
 
 /**
@@ -131,7 +131,18 @@ function parseEvent(value: unknown): AttemptEvent | undefined {
     if (fields[key] !== undefined) event[key] = textOf(fields[key]);
   if (fields['error'] !== undefined) event.error = textOf(fields['error'], eventLimits.errorCharacters);
   if (fields['canvas'] !== undefined) event.canvas = parseCanvasLinks(fields['canvas']);
-  return event;
+  return withBatch(event, fields['batch']);
+}
+
+function withBatch(event: AttemptEvent, value: unknown): AttemptEvent {
+  if (value === undefined) return event;
+  const fields = fieldsOf(value);
+  const [size = 0, limit = 0, heldMs = 0, reducedTo] = ['size', 'limit', 'heldMs', 'reducedTo'].map((key) =>
+    integerOf(fields[key]),
+  );
+  if (size === 0 || limit === 0) return event;
+  const batch: AttemptBatch = { size, limit, heldMs, reducedTo };
+  return { ...event, batch: fields['isSplit'] === true ? { ...batch, isSplit: true } : batch };
 }
 
 function textOf(value: unknown, characters = maxNameLength): string {

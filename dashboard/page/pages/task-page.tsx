@@ -1,6 +1,7 @@
 // The dashboard page for one attempt of a task: its state, timing, traceback, result and log. It polls until the
 // attempt has ended.
 import { useState } from 'react';
+import { batchText } from '#core/tasks/attempts/show/show-attempt.ts';
 import { ResendFailedTasks } from '../actions/resend-failed-tasks.tsx';
 import { pageHref, type RouteOf } from '../address/routes.ts';
 import { dataPath, readJson } from '../connection/request.ts';
@@ -97,6 +98,7 @@ function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {
             time === undefined ? [] : [[title, <RelativeTime time={time} />] as const],
           ),
           ['Attempt', retries + 1],
+          ...(attempt.batch === undefined ? [] : [['Calls in its batch', batchText(attempt)] as const]),
         ]}
       />
       <DetailList

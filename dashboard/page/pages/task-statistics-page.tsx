@@ -3,7 +3,7 @@ import { pageHref, type RouteOf } from '../address/routes.ts';
 import { RelativeTime } from '../parts/relative-time.tsx';
 import { ChoiceChips } from '../parts/choice-chips.tsx';
 import { Notice } from '../parts/notice.tsx';
-import { StatRow } from '../parts/stat-row.tsx';
+import { StatRow, type Stat } from '../parts/stat-row.tsx';
 import { Loaded } from '../parts/loaded.tsx';
 import { SummaryCharts } from '../tasks/summary-charts.tsx';
 import { useTaskList, type TaskSummary } from '../tasks/task-lists.ts';
@@ -84,9 +84,19 @@ function SummaryStats({ summary, since }: { readonly summary: TaskSummary; reado
         ['Lost', link('Lost', lost)],
         ['Waits, median / p95', <Percentiles of={waitSeconds} isWait />],
         ['Runs, median / p95', <Percentiles of={runSeconds} />],
+        ...batchStats(summary),
       ]}
     />
   );
+}
+
+function batchStats({ batches }: TaskSummary): readonly Stat[] {
+  if (batches === undefined) return [];
+  const { count, split, meanSize, limit } = batches;
+  return [
+    ['Calls per batch', `${formatCount(meanSize)} of ${formatCount(limit)}`],
+    ['Batches split', `${formatCount(split)} of ${formatCount(count)}`],
+  ];
 }
 
 function Releases({ releases }: Pick<TaskSummary, 'releases'>) {

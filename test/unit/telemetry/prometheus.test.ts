@@ -173,7 +173,7 @@ describe("the operator's Prometheus metrics", () => {
     prometheus.watchFailed('workflows');
     prometheus.watchLagged('workflows', 0.1);
     prometheus.taskRan(queue, 1, 2);
-    prometheus.attemptsEnded('team', 'train', [attempt]);
+    prometheus.attemptsEnded('team', 'train', [{ ...attempt, batch: { size: 2, limit: 4 } }]);
     prometheus.recordRead('team', 0);
     const charges = new Charges();
     charges.ofPool('gpu').gpus.runsIdle = 2_000;

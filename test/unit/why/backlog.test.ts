@@ -39,6 +39,7 @@ interface Runs {
   readonly error?: string;
   readonly image?: string;
   readonly id?: string;
+  readonly batch?: EndedAttempt['batch'];
   /** The pods take turns. */
   readonly pods?: number;
   /** Returns the index of the attempt that sent this one. A negative one is not on record. */
@@ -60,6 +61,7 @@ function attemptsOf({ task = 'render', queue = 'gpu', from, to = 0, every, secon
       at: { pod: `big-${at % (runs.pods ?? 1)}`, pool: 'big', revision: 'r', image: runs.image ?? 'app:1' },
       state: runs.state ?? 'Succeeded',
       error: runs.error,
+      batch: runs.batch,
       waitedMs: undefined,
       isWaitEstimated: false,
       untilMs: undefined,
@@ -278,6 +280,43 @@ describe.each(rows)('when a queue has a backlog and $is', ({ cause, says, comman
 test("`kubectl arpeggio why` reports that a pool's tasks run out of memory, even when no task waits", () => {
   const seen = namespaceOf({ runs: oneInTwelve, depths: () => [0, 0], pool: freeSlots });
   expect(formatWhyOnOneLine(whyPool(seen.pools[0], seen))).toMatch(/^WorkerPool big has 2 pods ready.*5 tasks .* died/);
+});
+
+describe('after a worker has reduced the batches of a task', () => {
+  const batch = { size: 16, limit: 64 };
+  const reduced = (from: number): Runs => ({
+    from,
+    to: from - 30,
+    every: 1,
+    seconds: 1,
+    batch: { ...batch, reducedTo: 16 },
+  });
+  const says = 'a worker has reduced the batches of task render from 64 to 16 calls, because a batch timed out';
+
+  test.each<[string, Scene, boolean]>([
+    ['says so while no task waits', { runs: [reduced(200)], depths: () => [0, 0], pool: freeSlots }, true],
+    ['says so beside a backlog', { runs: [reduced(30)] }, true],
+    [
+      'says so while another pod has full batches',
+      {
+        runs: [
+          { ...reduced(60), pods: 2 },
+          { ...steady, from: 20, batch },
+        ],
+      },
+      true,
+    ],
+    [
+      'stops saying so once that worker has full batches again',
+      { runs: [reduced(60), { ...steady, from: 20, batch }] },
+      false,
+    ],
+    ['stops saying so after ten minutes without a batch', { runs: [reduced(700)] }, false],
+  ])('`kubectl arpeggio why` for the queue and the pool %s', (_, scene, isSaid) => {
+    const seen = namespaceOf(scene);
+    const whys = [whyQueue(seen.queues[0], seen), whyPool(seen.pools[0], seen)];
+    expect(whys.map((why) => formatWhyOnOneLine(why).includes(says))).toEqual([isSaid, isSaid]);
+  });
 });
 
 test('a backlog while workers are idle is reported as a problem, and the pool is not described as running normally', () => {

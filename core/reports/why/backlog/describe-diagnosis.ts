@@ -165,6 +165,13 @@ const describers: Readonly<Record<Exclude<Diagnosis['cause'], 'Draining' | 'Over
       'keys are served round-robin, so the others do not wait behind it',
     command: pluginCommand('keys', queue),
   }),
+  BatchesReduced: (diagnosis, queue) => ({
+    sentence:
+      `a worker has reduced the batches of ${taskText(diagnosis, queue)} from ${diagnosis.total ?? 0} to ` +
+      `${pluralize(diagnosis.count ?? 1, 'call')}, because a batch timed out although its calls then succeeded ` +
+      "alone: raise the task's time limit, which covers a whole batch, or lower its batch size",
+    command: tasksCommand('summary', diagnosis, queue),
+  }),
   Burst: ({ task, queue: from, count = 0, total, since = '' }, { name }) => {
     const where = from === undefined || from === name ? '' : ` in TaskQueue ${from}, which shares the pool,`;
     const usual = total === undefined ? '' : `, where about ${numberText(total)} are usual`;

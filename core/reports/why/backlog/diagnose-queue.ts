@@ -62,7 +62,8 @@ export const minBurst = 20;
 function harmsWithoutBacklog(diagnosis: Diagnosis): boolean {
   const { cause, count = 0, total = 0 } = diagnosis;
   if (cause === 'TaskFailing') return count >= 20 && count >= 0.9 * total;
-  return cause === 'TaskOverdue' || cause === 'OutOfMemory' || (cause === 'RetryStorm' && !isPolling(diagnosis));
+  if (cause === 'RetryStorm') return !isPolling(diagnosis);
+  return cause === 'TaskOverdue' || cause === 'OutOfMemory' || cause === 'BatchesReduced';
 }
 
 /** Returns the findings, the largest first. If tasks wait, the last one says how the backlog develops. */
@@ -77,6 +78,7 @@ export function diagnoseQueue(evidence: QueueEvidence): readonly Diagnosis[] {
       ...longerRuns(work, analysis),
     ]),
     ...memoryDeaths(analysis),
+    ...groupsOf(evidence.loads).flatMap((loads) => reducedBatches(loads, evidence)),
   ].sort((one, other) => (other.percentOfPool ?? 0) - (one.percentOfPool ?? 0));
   const trend = evidence.trends.get(evidence.queue);
   if (trend === undefined || trend.latest.waiting === 0) {
@@ -257,6 +259,18 @@ function slowdowns(work: TaskWork, analysis: Analysis): readonly Diagnosis[] {
   const shares = sharesOf(totals.ran.sumMs * (1 - usualMs / meanMsOf(recent)), work, analysis);
   const since = secondsTimeOf(sinceMs);
   return [{ cause: 'TaskSlower', task, queue, runMs, usualMs, since, ...defined({ release }), ...shares }];
+}
+
+/** A worker reports its reduction only with later batches, and may have gone since the last one. */
+const reductionShownMs = 600_000;
+
+function reducedBatches(loads: readonly [TaskLoad, ...TaskLoad[]], evidence: QueueEvidence): readonly Diagnosis[] {
+  const [{ task, queue }] = loads;
+  const reduced = loads
+    .map((load) => load.reduced)
+    .find((each) => each !== undefined && evidence.nowMs - each.atMs <= reductionShownMs);
+  if (reduced === undefined || queue !== evidence.queue) return [];
+  return [{ cause: 'BatchesReduced', task, queue, count: reduced.size, total: reduced.limit }];
 }
 
 function keyBurst({ latest: { waiting } }: BacklogTrend, { busiestKey = 0, queue }: Analysis): readonly Diagnosis[] {

@@ -32,6 +32,8 @@ export interface TaskLoad {
   readonly slices: Map<number, AttemptTotals>;
   readonly throughput: ThroughputByPods;
   readonly latest: Partial<Record<Mishap, { readonly atMs: number; readonly error: string }>>;
+  /** The latest batch whose worker had lowered the task's batch size, unless that worker has restored it since. */
+  reduced?: { readonly pod: string; readonly atMs: number; readonly size: number; readonly limit: number } | undefined;
 }
 
 /** An attempt whose process or pod ran out of memory. */
@@ -77,6 +79,7 @@ export class RecentAttempts {
       if (load?.queue !== queue || load.pool !== at.pool) load = this.#loadOf(queue, at.pool, task);
       const atMs = Math.min(nowMs, attempt.endedAtMs);
       this.#count(load, attempt, atMs);
+      noteReduction(load, attempt, atMs);
       this.#loops.add(task, attempt, atMs);
     }
   }
@@ -131,6 +134,11 @@ export class RecentAttempts {
     totals[`${mishap}Ms`] += ranMs + overheadMs;
     load.latest[mishap] = { atMs, error };
   }
+}
+
+function noteReduction(load: TaskLoad, { batch, at: { pod } }: EndedAttempt, atMs: number): void {
+  if (batch?.reducedTo !== undefined) load.reduced = { pod, atMs, size: batch.reducedTo, limit: batch.limit };
+  else if (batch !== undefined && load.reduced?.pod === pod) load.reduced = undefined;
 }
 
 function errorWithoutUserData(error: string): string {

@@ -3,7 +3,7 @@
 import { workloadKindOf } from '#core/resources/worker-pool/workload-ref.ts';
 import { breaksCalls } from '#core/celery/settings/setting-concerns.ts';
 import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
-import { taskCauses } from '#core/resources/task-queue/diagnoses.ts';
+import { taskCauses, type Diagnosis } from '#core/resources/task-queue/diagnoses.ts';
 import { beatTroubles, missedRuns } from './beat-trouble.ts';
 import { describeDiagnosis } from '../backlog/describe-diagnosis.ts';
 import { queueCauseOf } from '../queues/queue-cause.ts';
@@ -49,6 +49,7 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
     ...describePoolCommands(pool),
     ...warningsOf(troubles),
     ...memoryDeathsOf(pool, context),
+    ...diagnosedIn(pool, context, ({ cause }) => cause === 'BatchesReduced'),
     describeReplacedProcesses(pool),
     ...describeWorkload(pool),
     ...results,
@@ -83,14 +84,21 @@ function perTaskHint({ metadata, spec: { accelerator, celery, concurrency = 1 } 
   };
 }
 
-/** The deaths are in the diagnoses of the pool's queues, whether or not tasks wait there. */
-function memoryDeathsOf({ metadata, spec }: ObservedPool, { queues = [] }: WhyContext): readonly Cause[] {
-  const found = queuesByName(queues, spec.queues).flatMap((queue) =>
-    (queue.status?.diagnoses ?? [])
-      .filter(({ cause, pool }) => cause === 'OutOfMemory' && pool === metadata.name)
-      .flatMap((diagnosis) => describeDiagnosis(diagnosis, queue.metadata) ?? []),
+function memoryDeathsOf(observed: ObservedPool, context: WhyContext): readonly Cause[] {
+  const isOwnDeath = ({ cause, pool }: Diagnosis): boolean =>
+    cause === 'OutOfMemory' && pool === observed.metadata.name;
+  return diagnosedIn(observed, context, isOwnDeath).slice(0, 1);
+}
+
+/** Describes diagnoses of the pool's queues, whether or not tasks wait there. */
+function diagnosedIn(
+  { spec }: ObservedPool,
+  { queues = [] }: WhyContext,
+  isWanted: (diagnosis: Diagnosis) => boolean,
+): readonly Cause[] {
+  return queuesByName(queues, spec.queues).flatMap(({ metadata, status }) =>
+    (status?.diagnoses ?? []).filter(isWanted).flatMap((diagnosis) => describeDiagnosis(diagnosis, metadata) ?? []),
   );
-  return found.slice(0, 1);
 }
 
 /**

@@ -1,8 +1,10 @@
 // The types of running and ended task attempts as the operator records them, and the compact encoding in which ended
 // attempts are stored in Redis.
+import { defined } from '#core/base/defined.ts';
 import { jsonIn } from '#core/base/json-fields.ts';
 import { decodeTaskId } from '#core/base/task-id.ts';
 import { attemptStates, type TaskAttemptState } from '#core/resources/queue-contents/task-attempt.ts';
+import type { AttemptBatch } from '../attempt-event.ts';
 import { parseCanvasLinks, type CanvasLinks } from '../jobs/canvas-links.ts';
 import type { MemoryTrend } from './memory-history.ts';
 
@@ -36,6 +38,8 @@ export interface BegunAttempt {
   readonly beganAtMs: number;
   readonly waitedMs: number | undefined;
   readonly isWaitEstimated: boolean;
+  /** As in `AttemptEvent`. `reducedTo` is not stored once the attempt has ended. */
+  readonly batch?: Omit<AttemptBatch, 'heldMs'> | undefined;
   /** How its worker's memory had developed when it began, if that is known. Not stored once the attempt has ended. */
   readonly memory?: MemoryTrend | undefined;
 }
@@ -61,7 +65,16 @@ export function attemptName({ id, retries, beganAtMs }: Pick<BegunAttempt, 'id' 
   return `${id.replaceAll(/[^\w.-]/g, '_')}.${retries}.${beganAtMs}`;
 }
 
-type Source = readonly [task: string, queue: string, pod: string, pool: string, revision: string, image: string];
+type Source = readonly [
+  task: string,
+  queue: string,
+  pod: string,
+  pool: string,
+  revision: string,
+  image: string,
+  /** Formats up to 11 lack it. */
+  batch?: Pick<AttemptBatch, 'size' | 'limit' | 'isSplit'>,
+];
 
 type Row = readonly [
   source: number,
@@ -85,9 +98,9 @@ export function packAttempts(attempts: readonly EndedAttempt[]): string {
   const sourceIndexes = new Map<string, number>();
   const sources: Source[] = [];
   const rows = attempts.map((attempt): Row => {
-    const { task, queue, at, id, retries, beganAtMs, error, untilMs, mergedInto } = attempt;
-    const key = `${task}\n${queue}\n${at.pod}\n${at.revision}`;
-    const source = sourceIndexes.get(key) ?? sources.push([task, queue, at.pod, at.pool, at.revision, at.image]) - 1;
+    const { task, queue, at, id, retries, beganAtMs, error, untilMs, mergedInto, batch } = attempt;
+    const key = `${task}\n${queue}\n${at.pod}\n${at.revision}\n${batch ? [batch.size, batch.limit, batch.isSplit].join() : ''}`;
+    const source = sourceIndexes.get(key) ?? sources.push(sourceOf(attempt)) - 1;
     sourceIndexes.set(key, source);
     const state = attemptStates.indexOf(attempt.state);
     const ranMs = attempt.endedAtMs - beganAtMs;
@@ -98,6 +111,13 @@ export function packAttempts(attempts: readonly EndedAttempt[]): string {
     return error === undefined && untilMs === undefined ? row : longer;
   });
   return JSON.stringify([sources, rows]);
+}
+
+function sourceOf({ task, queue, at, batch }: EndedAttempt): Source {
+  const names = [task, queue, at.pod, at.pool, at.revision, at.image] as const;
+  if (batch === undefined) return names;
+  const { size, limit, isSplit } = batch;
+  return [...names, isSplit ? { size, limit, isSplit } : { size, limit }];
 }
 
 /** Whether the attempt is of a task that may belong to a job: one that has links, and is not a step of a run. */
@@ -152,8 +172,8 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
       Links?,
       Runs?,
     ];
-    const known = sources.map(([task, queue, pod, pool, revision, image]) => {
-      return { task, queue, at: { pod, pool, revision, image } };
+    const known = sources.map(([task, queue, pod, pool, revision, image, batch]) => {
+      return { task, queue, at: { pod, pool, revision, image }, batch };
     });
     const attempts = rows.map(
       ([
@@ -169,7 +189,7 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
         untilMs,
         mergedInto,
       ]): EndedAttempt => {
-        const { task, queue, at } = known[source] as (typeof known)[number];
+        const { task, queue, at, batch } = known[source] as (typeof known)[number];
         return {
           task,
           queue,
@@ -183,7 +203,7 @@ export function unpackAttempts(text: string | undefined): readonly EndedAttempt[
           isWaitEstimated: estimated === 1,
           error: error ?? undefined,
           untilMs: untilMs ?? undefined,
-          ...(mergedInto === undefined ? {} : { mergedInto }),
+          ...defined({ mergedInto, batch }),
         };
       },
     );

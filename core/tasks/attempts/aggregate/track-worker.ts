@@ -156,6 +156,7 @@ export function endedAttempt(begun: BegunAttempt, at: AttemptPod, end: AttemptOu
     beganAtMs,
     waitedMs,
     isWaitEstimated,
+    batch: begun.batch,
     memory,
     at,
     state,
@@ -223,12 +224,11 @@ class WorkerAttempts {
   #begunAttemptOf(event: AttemptEvent): BegunAttempt {
     // A quick task has only an end event, so usually no key has to be built.
     const known = this.running.size === 0 ? undefined : this.running.get(this.#keyOf(event));
-    if (known !== undefined) return known;
-    const { id, stepId, parentId, canvas, groupIndex, task, retries, beganAtMs, dueAtMs } = event;
+    // A batch is split after its attempts have begun.
+    if (known !== undefined) return event.batch === undefined ? known : { ...known, batch: event.batch };
+    const { id, stepId, parentId, canvas, groupIndex, task, retries, beganAtMs, dueAtMs, batch } = event;
     const isWaitEstimated = dueAtMs === undefined;
-    const waitedMs = isWaitEstimated
-      ? this.#cluster.estimateWaitMs(event.queue, beganAtMs)
-      : Math.max(0, beganAtMs - dueAtMs);
+    const waitedMs = isWaitEstimated ? this.#estimateWaitMs(event) : Math.max(0, beganAtMs - dueAtMs);
     const queue = this.#cluster.taskQueueOf(event.queue);
     const memory = this.#memory;
     return {
@@ -243,8 +243,16 @@ class WorkerAttempts {
       beganAtMs,
       waitedMs,
       isWaitEstimated,
+      batch,
       memory,
     };
+  }
+
+  /** A call that waits for its batch has left its queue, so the depth of the queue shows only the time before that. */
+  #estimateWaitMs({ queue, beganAtMs, batch }: AttemptEvent): number | undefined {
+    const heldMs = batch?.heldMs ?? 0;
+    const queuedMs = this.#cluster.estimateWaitMs(queue, beganAtMs - heldMs);
+    return queuedMs === undefined ? undefined : queuedMs + heldMs;
   }
 }
 

@@ -65,7 +65,7 @@ export function showScheduledAttempt(entry: ListEntry, queue: string, namespace:
 }
 
 function showBegun(attempt: BegunAttempt, at: AttemptPod, namespace: string): Omit<TaskAttempt, 'state'> {
-  const { task, id, queue, retries, beganAtMs, waitedMs, isWaitEstimated } = attempt;
+  const { task, id, queue, retries, beganAtMs, waitedMs, isWaitEstimated, batch } = attempt;
   return {
     ...taskObject('TaskAttempt', namespace, attemptName(attempt)),
     task,
@@ -76,6 +76,7 @@ function showBegun(attempt: BegunAttempt, at: AttemptPod, namespace: string): Om
     ...shownRelease(at),
     startTime: timeOf(beganAtMs),
     ...(waitedMs === undefined ? {} : { waitSeconds: secondsOf(waitedMs), waitEstimated: isWaitEstimated }),
+    ...(batch && { batch: { size: batch.size, limit: batch.limit, split: batch.isSplit === true } }),
   };
 }
 
@@ -113,6 +114,11 @@ function waitText({ waitSeconds, waitEstimated }: TaskAttempt): string | undefin
     : `${waitEstimated === true ? '~' : ''}${secondsText(waitSeconds) ?? ''}`;
 }
 
+/** `48 of 64, split` */
+export function batchText({ batch }: Pick<TaskAttemptFields, 'batch'>): string | undefined {
+  return batch && `${batch.size} of ${batch.limit}${batch.split ? ', split' : ''}`;
+}
+
 export const taskAttemptColumns: readonly Column<TaskAttempt>[] = [
   { name: 'Task', description: 'The name of the task.', cell: ({ task }) => task },
   {
@@ -134,4 +140,5 @@ export const taskAttemptColumns: readonly Column<TaskAttempt>[] = [
     cell: ({ retries }) => retries,
   },
   { name: 'Image', priority: 1, description: 'The image of the pod.', cell: ({ image }) => image },
+  { name: 'Batch', priority: 1, description: 'The size of the batch of single calls.', cell: batchText },
 ];

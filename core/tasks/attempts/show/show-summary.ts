@@ -4,6 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import type { Column } from '#core/queues/contents/table.ts';
 import type { TaskStatistics, TaskSummaryFields } from '#core/resources/queue-contents/task-summary.ts';
+import type { BatchCounts } from '../aggregate/batch-counts.ts';
 import { quantileMs, type DurationHistogram } from '../aggregate/duration-histogram.ts';
 import { bucketResolutions, attemptRetention, bucketStartOf } from '../aggregate/retention-limits.ts';
 import { addTally, countedOutcomes, emptyTally, type Tally } from '../aggregate/tally.ts';
@@ -77,8 +78,19 @@ function statisticsOf(tally: Tally): TaskStatistics {
     failed,
     retried,
     lost,
-    ...defined({ runSeconds: distributionOf(tally.ran), waitSeconds: distributionOf(tally.waited) }),
+    ...defined({
+      runSeconds: distributionOf(tally.ran),
+      waitSeconds: distributionOf(tally.waited),
+      batches: tally.batching && batchesOf(tally.batching),
+    }),
   };
+}
+
+/** A batch counts even if only one of its calls has ended in the period. */
+function batchesOf({ batches, split, calls, capacity }: BatchCounts): TaskStatistics['batches'] {
+  const whole = (count: number): number => Math.max(Math.round(count), Number(count > 0));
+  const meanOf = (sum: number): number => Number((sum / batches).toFixed(1));
+  return { count: whole(batches), split: whole(split), meanSize: meanOf(calls), limit: meanOf(capacity) };
 }
 
 function distributionOf(durations: DurationHistogram): TaskStatistics['runSeconds'] {
@@ -140,6 +152,16 @@ export const taskSummaryColumns: readonly Column<TaskSummary>[] = [
     name: 'Since-Release',
     description: "How the task's average running time changed with the latest rollout of its WorkerPool.",
     cell: changeText,
+  },
+  {
+    name: 'Batch-Size',
+    description: 'The average number of single calls in a batch, and the largest number that the task allows.',
+    cell: ({ batches }) => batches && `${batches.meanSize}/${batches.limit}`,
+  },
+  {
+    name: 'Split',
+    description: 'How many batches were split, and the number of all batches.',
+    cell: ({ batches }) => batches && `${batches.split}/${batches.count}`,
   },
   {
     name: 'Release',
