@@ -1,4 +1,4 @@
-/** Brings the pools of the recording `format-10` into the states in which 0.10.0 holds the calls of a failing release. */
+/** Gives pools a failing release, for the recordings `format-10` and `format-11`. Only 0.10.0 holds its calls. */
 import { until } from '../../tools/cluster/kube-api.ts';
 import { callRedis } from '../support/redis/call.ts';
 import type { WorkerProcess } from '../support/worker-process.ts';
@@ -54,7 +54,7 @@ export async function startFailingRelease(lab: ConnectionLab, held: HeldPool): P
   await lab.change('WorkerPool', pool, { image: 'shop:2' });
   const failing = await serveImage(lab, pool, 'shop:2', { connection });
   await untilStatusHas(lab, 'WorkerPool', pool, /"previous"/);
-  await untilKey(lab, connection, `*arp:failing:${namespace}:${pool}`);
+  await untilKey(lab, connection, `*arp:failing:${namespace}:${pool}*`);
   return failing;
 }
 

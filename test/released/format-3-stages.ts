@@ -44,7 +44,7 @@ export function untilKey(lab: ConnectionLab, connection: ConnectionName, pattern
 
 export async function queuesAndPools(lab: ConnectionLab): Promise<void> {
   await createQueues(lab, 'arpeggio', { later: {}, delayed: {} });
-  await createQueues(lab, 'rabbit', { amqp: {} });
+  await createQueues(lab, 'rabbit', { amqp: { etaWaitsIn: 'Redis' } });
   await createQueues(lab, 'volume', { volume: { largeValues: { above: '1Ki' } } });
   const canvases = { workflowAfter: '1h', ttlAfterFinished: '1h' };
   await lab.space.create('TaskQueue', 'workflows', { canvases });

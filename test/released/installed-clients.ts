@@ -23,9 +23,14 @@ async function runInProject(commit: string, args: readonly string[]): Promise<st
   }
 }
 
-/** The Python that imports `arpeggio_celery` from the released wheel, which needs no unpacking. */
-export function importOfWheel(commit: string): string {
+/** The path of the released wheel of `arpeggio_celery`. Python imports from it without unpacking it. */
+export function wheelOf(commit: string): string {
   const [wheel] = globSync(join(import.meta.dirname, commit, '*.whl'));
   if (wheel === undefined) throw new Error(`${commit} has no wheel`);
-  return `import sys; sys.path.insert(0, ${JSON.stringify(wheel)}); import arpeggio_celery`;
+  return wheel;
+}
+
+/** The Python that imports `arpeggio_celery` from the released wheel. */
+export function importOfWheel(commit: string): string {
+  return `import sys; sys.path.insert(0, ${JSON.stringify(wheelOf(commit))}); import arpeggio_celery`;
 }

@@ -17,6 +17,7 @@ import { recordFormat7 } from './record-format-7.ts';
 import { recordFormat8 } from './record-format-8.ts';
 import { recordFormat9 } from './record-format-9.ts';
 import { recordFormat10 } from './record-format-10.ts';
+import { recordFormat11 } from './record-format-11.ts';
 import { releases } from './releases.ts';
 
 /** Each part by one of its files. A part that exists is never made again, so a second call goes on after a failure. */
@@ -32,10 +33,11 @@ const parts: Readonly<Record<string, (commit: string, checkout: string) => Promi
   'format-8/objects.yaml': recordFormat8,
   'format-9/objects.yaml': recordFormat9,
   'format-10/objects.yaml': recordFormat10,
+  'format-11/objects.yaml': recordFormat11,
 };
 
 const [commit = '', ...leftOut] = process.argv.slice(2);
-if (!/^[0-9a-f]{7,40}$/.test(commit)) throw new Error('give the commit that was released, such as 884d3a1e');
+if (!/^[0-9a-f]{7,40}$/.test(commit)) throw new Error('give the commit that was released, such as 4dc8a1e9');
 const missing = Object.entries(parts).filter(
   ([file]) => !leftOut.includes(dirname(file)) && !existsSync(join(import.meta.dirname, commit, file)),
 );

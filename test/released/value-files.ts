@@ -1,14 +1,15 @@
+import { isUtf8 } from 'node:buffer';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { AwsClient } from 'aws4fetch';
 import type { ObjectStore } from '../support/servers/object-store.ts';
 
-/** Texts by their path. */
-export type Files = Readonly<Record<string, string>>;
+/** Contents by their path. One that is not valid UTF-8 is in base64, from format 11 on. */
+export type Files = Readonly<Record<string, string | { readonly base64: string }>>;
 
 /** The large values in both places. They are read and written without Arpeggio's own stores, which may change. */
 export interface ValueFiles {
-  readonly bucket: Files;
+  readonly bucket: Readonly<Record<string, string>>;
   readonly volume: Files;
 }
 
@@ -34,7 +35,8 @@ export async function readValues({ objects, volume }: Places): Promise<ValueFile
 export function readVolume(volume: string): Files {
   const files = readdirSync(volume, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const paths = files.map(({ parentPath, name }) => join(parentPath, name));
-  return Object.fromEntries(paths.map((path) => [relative(volume, path), readFileSync(path, 'utf8')]));
+  const contentOf = (bytes: Buffer) => (isUtf8(bytes) ? bytes.toString() : { base64: bytes.toString('base64') });
+  return Object.fromEntries(paths.map((path) => [relative(volume, path), contentOf(readFileSync(path))]));
 }
 
 export async function writeValues({ objects, volume }: Places, files: ValueFiles): Promise<void> {
@@ -43,8 +45,8 @@ export async function writeValues({ objects, volume }: Places, files: ValueFiles
 }
 
 export function writeVolume(volume: string, files: Files): void {
-  for (const [path, text] of Object.entries(files)) {
+  for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(volume, path)), { recursive: true });
-    writeFileSync(join(volume, path), text);
+    writeFileSync(join(volume, path), typeof content === 'string' ? content : Buffer.from(content.base64, 'base64'));
   }
 }
