@@ -14,8 +14,6 @@ import { isLaterVersion } from './object.ts';
 export const partitionsAnnotation = 'arpeggio.dev/shares';
 /** Each operator has one annotation with this prefix, and changes it with each renewal. */
 const renewalPrefix = 'renewed.arpeggio.dev/';
-/** An operator of 0.10.0 seals nothing while another one's annotation lacks this ending. Remove in 0.12.0. */
-const sealingMark = ' sealing';
 
 /** Maximum number of immediate attempts to join or leave, while others keep writing first. */
 const MAX_ATTEMPTS = 10;
@@ -149,7 +147,7 @@ export class SharedLease {
 
   #renewal(): Readonly<Record<string, string>> {
     this.#renewals += 1;
-    return { [renewalKeyOf(this.identity)]: `${this.#renewals}${sealingMark}` };
+    return { [renewalKeyOf(this.identity)]: String(this.#renewals) };
   }
 
   #timestamp(): string {

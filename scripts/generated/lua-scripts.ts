@@ -94,7 +94,6 @@ const ofClients: Readonly<Record<string, string>> = {
 const ofTypeScript: Readonly<Record<string, string>> = {
   finishEventChunk: 'io/attempts/finish-chunk.lua',
   takeEventChunk: 'io/attempts/take-chunk.lua',
-  wakeHeldCalls: 'io/brokers/failing-releases/wake-held-calls.lua',
   countKeys: 'io/brokers/keyed-queues/count-keys.lua',
   countParked: 'io/brokers/keyed-queues/count-parked.lua',
   findCycles: 'io/brokers/keyed-queues/find-cycles.lua',

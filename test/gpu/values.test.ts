@@ -131,14 +131,10 @@ describe.each(['inline', 'stored'] as const)('a result with arrays that is %s, o
     expect(await endOf(place, ...chain)).toEqual(first);
   });
 
-  // Remove in 0.12.0.
-  test.each(['tensor', 'frame', 'scores'])(
-    'fails a step in a worker of the last release, and says why: %s',
-    async (kind) => {
-      const got = await errorOf(place, make(kind, place), withValue('describe', { queue: 'older' }));
-      expect(got).toContain('Arpeggio 0.11.0 or later');
-    },
-  );
+  test('reaches a step in a worker of the last release', async () => {
+    const reader = withValue('differences', { queue: 'older' }, 'samples');
+    expect(await endOf(place, make('samples', place), reader)).toEqual([]);
+  });
 
   test('has one row for each item of a batch', async () => {
     expect(await endOf(place, embed, { task: 'describe' })).toEqual(rows);

@@ -62,8 +62,8 @@ export interface Placeholder {
   /** The shape of an array whose type safetensors lacks. Its tensor is raw bytes. */
   readonly shape?: readonly number[];
   /**
-   * The package that Python needs for the value. `pandas` is an Arrow IPC stream. With `torch` and `pandas`, `as` and
-   * `descr` only make workers of 0.10.0 fail.
+   * The package that Python needs for the value. `pandas` is an Arrow IPC stream. Format 11 gives `torch` and `pandas`
+   * an `as` and a `descr` that mean nothing.
    */
   readonly library?: 'numpy' | 'torch' | 'pandas';
   /** With `torch`: the name of its type, such as `bfloat16`. */

@@ -35,6 +35,7 @@ export function describeForeignArray({ library, dtype, descr, shape }: Placehold
     : `a NumPy array of the type ${JSON.stringify(descr)}`;
 }
 
+/** Format 11 has an `as` also for a PyTorch tensor. */
 export function isRawBytes({ as, library }: Placeholder): boolean {
   return as !== undefined && library !== 'torch';
 }

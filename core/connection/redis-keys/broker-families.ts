@@ -75,8 +75,7 @@ export const queueFamilies: readonly KeyFamily[] = [
     isFixed: true,
   },
   {
-    // Workers of 0.10.0 write `replicated` during an upgrade. Remove it in 0.12.0.
-    keys: ['arp:eta:held', 'arp:eta:held:<queue>', 'arp:eta:republished:<queue>', 'arp:eta:replicated'],
+    keys: ['arp:eta:held', 'arp:eta:held:<queue>', 'arp:eta:republished:<queue>'],
     holds: 'The ids of delayed messages that stay in RabbitMQ',
     owner: 'a queue',
     lifetime: 'at most 15 minutes',

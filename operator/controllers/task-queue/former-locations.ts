@@ -134,12 +134,8 @@ function namesakesOf({ connection, queueName }: OpenLocation, deps: Deps): reado
   });
 }
 
-function compareVirtualHost(queue: TaskQueue, { virtualHost }: OpenConnection): 'Same' | 'Other' | 'Unknown' {
-  if (virtualHost === undefined) return 'Other';
-  const recorded = queue.status?.claim?.virtualHost;
-  // Operators of 0.10.0 record none during an upgrade. Remove in 0.12.0.
-  if (recorded === undefined && conditionOf(queue, 'Ready')?.status === 'True') return 'Unknown';
-  return recorded === virtualHost ? 'Same' : 'Other';
+function compareVirtualHost({ status }: TaskQueue, { virtualHost }: OpenConnection): 'Same' | 'Other' {
+  return virtualHost !== undefined && status?.claim?.virtualHost === virtualHost ? 'Same' : 'Other';
 }
 
 function brokerOf({ virtualHost, rulesLocation }: OpenConnection): string {

@@ -44,9 +44,6 @@ TYPES_BY_TORCH = {
     **{f'{kind}{bits}': f'{kind[0].upper()}{bits}' for kind in ('uint', 'int', 'float') for bits in (8, 16, 32, 64)},
 }
 LENGTH_BYTES = 8
-# Workers of 0.10.0 would take a tensor or a dict for an array, and a frame for bytes. With these fields they fail, and
-# show the text as the name of an unknown type. Remove in 0.12.0.
-REFUSED_BY_OLDER_WORKERS = {'as': 'numpy', 'descr': 'a value that needs a worker of Arpeggio 0.11.0 or later'}
 
 
 class Tensor(NamedTuple):
@@ -196,16 +193,16 @@ def _tensor_of(value: Any) -> tuple[Tensor, dict[str, Any]] | None:
     if isinstance(value, (bytes, bytearray)):
         return Tensor('U8', (len(value),), value), {'as': 'bytearray' if isinstance(value, bytearray) else 'bytes'}
     if isinstance(value, TypedKeys):
-        return Tensor('U8', (0,), b''), {**vars(value), **REFUSED_BY_OLDER_WORKERS}
+        return Tensor('U8', (0,), b''), vars(value)
     if is_instance(value, 'torch', 'Tensor'):
         data, dtype, shape = bytes_of_tensor(value), str(value.dtype).rpartition('.')[2], tuple(value.shape)
-        fields = {'library': 'torch', 'dtype': dtype, **REFUSED_BY_OLDER_WORKERS}
+        fields: dict[str, Any] = {'library': 'torch', 'dtype': dtype}
         if dtype in TYPES_BY_TORCH:
             return Tensor(TYPES_BY_TORCH[dtype], shape, data), fields
         return Tensor('U8', (len(data),), data), {**fields, 'shape': shape}
     if is_instance(value, 'pandas', 'DataFrame', 'Series'):
         stream, series = bytes_of_frame(value), {'series': value.name} if value.ndim == 1 else {}
-        return Tensor('U8', (len(stream),), stream), {'library': 'pandas', **series, **REFUSED_BY_OLDER_WORKERS}
+        return Tensor('U8', (len(stream),), stream), {'library': 'pandas', 'as': 'bytes', **series}
     if is_instance(value, 'numpy', 'generic'):
         tensor, of_array = _tensor_of_array(sys.modules['numpy'].asarray(value))
         return tensor, {**of_array, 'isScalar': True}

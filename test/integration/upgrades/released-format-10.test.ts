@@ -8,7 +8,7 @@ import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { openConnectionLab, type ConnectionLab, type ConnectionName } from '../../released/connection-lab.ts';
+import { booksOf, openConnectionLab, type ConnectionLab, type ConnectionName } from '../../released/connection-lab.ts';
 import { namespace, pathOf } from '../../released/connections.ts';
 import { callIdsOf, heldPools, maxKept, sendFickle, type HeldPool } from '../../released/failing-release-stages.ts';
 import * as format10 from '../../released/format-10-stages.ts';
@@ -188,6 +188,16 @@ describe.each(testedRecordings(10))('after an upgrade from Arpeggio $version', (
     const withVerdict = heldPools.filter(({ hasVerdict }) => hasVerdict);
     const withoutVerdict = heldPools.filter(({ hasVerdict }) => !hasVerdict);
 
+    /** Held calls wait in the schedule for up to an hour. This lets that time pass. */
+    async function skipHold({ pool, connection }: HeldPool): Promise<void> {
+      const { results } = lab.connections[connection];
+      const schedule = `${connection === 'rabbit' ? booksOf(lab) : ''}arp:eta:`;
+      const due = `${schedule}due:${pool}`;
+      const entries = (await callRedis(results, 'ZRANGEBYSCORE', due, '0', String(Date.now() + 3_600_000))) as string[];
+      await callRedis(results, 'ZADD', due, 'XX', ...entries.flatMap((entry) => ['0', entry]));
+      await callRedis(results, 'ZADD', `${schedule}queues`, '0', pool);
+    }
+
     test.for(withVerdict)(
       'on $connection stay dead letters, and the pool keeps its verdict and its counts',
       async (row) => {
@@ -202,9 +212,10 @@ describe.each(testedRecordings(10))('after an upgrade from Arpeggio $version', (
     );
 
     test.for(withVerdict)(
-      'on $connection that were held at `maxKept` run once, although the release is still failing',
+      'on $connection that were held at `maxKept` run once within an hour, although the release is still failing',
       async (row) => {
         expect(heldIn(row).length).toBeGreaterThan(20);
+        await skipHold(row);
         await lab.serve(row.connection, row.pool, `new-${row.pool}`);
         await expect.poll(() => ranIn(row), patiently).toEqual(heldIn(row));
       },
@@ -215,8 +226,9 @@ describe.each(testedRecordings(10))('after an upgrade from Arpeggio $version', (
       await expect.poll(() => ranIn(row), patiently).toEqual(callIdsOf(row).toSorted());
     });
 
-    test.for(withoutVerdict)('on $connection that were held before a verdict run once', async (row) => {
+    test.for(withoutVerdict)('on $connection that were held before a verdict run once within an hour', async (row) => {
       expect(heldIn(row).length).toBeGreaterThan(5);
+      await skipHold(row);
       const worker = await lab.serve(row.connection, row.pool, `new-${row.pool}`);
       await expect.poll(() => ranIn(row), patiently).toEqual(heldIn(row));
       await worker.stop('SIGTERM');

@@ -177,12 +177,3 @@ test('with 500 namespaces, an idle operator makes one API call a second when alo
   expect(all.map(({ has }) => has().split(' ').length)).toEqual([125, 125, 125, 125]);
   expect(await callsASecond()).toBe(4 * 5);
 });
-
-test('each renewal has the mark without which an operator of 0.10.0 would stop sealing', async () => {
-  const { place, timers } = openCluster([]);
-  const demand = () => ({ inUse: new Set<string>(), groupOf: (namespace: string) => [namespace], busy: [] });
-  const lease = new SharedLease({ ...place, pod: 'ours', unique: 'ours', durationSeconds: 4, demand, timers });
-  await lease.tryAcquire();
-  await lease.renew();
-  expect((await readLease(place))?.metadata.annotations?.['renewed.arpeggio.dev/ours']).toMatch(/^\d+ sealing$/);
-});

@@ -28,7 +28,7 @@ describe('when a task has raised an exception, the status of its Workflow', () =
       failure: raised('kombu.exceptions', 'EncodeError', 'Object of type ndarray is not JSON serializable'),
       type: 'EncodeError',
       message:
-        "Object of type ndarray is not JSON serializable; only a Workflow's step in a WorkerPool of 0.11.0 or later " +
+        "Object of type ndarray is not JSON serializable; only a Workflow's step in a WorkerPool " +
         "can return it; elsewhere, convert it, or call kombu's register_type",
     },
     {

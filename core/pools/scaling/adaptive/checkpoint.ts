@@ -7,9 +7,7 @@ import { maxBuckets } from './recent-results.ts';
 import { defaultMaxIdleMs, emptyBudget } from './wait-budget.ts';
 
 export function encodeCheckpoint({ measured, reserve }: AdaptiveState): string {
-  const { atMs, activeAtMs, forecast, bursts, results, work } = measured;
-  // An operator of 0.10.0 discards a checkpoint without `workedMs`. Remove in 0.12.0.
-  const budget = { ...measured.budget, workedMs: 0 };
+  const { atMs, activeAtMs, forecast, budget, bursts, results, work } = measured;
   const checkpoint = { atMs, activeAtMs, forecast, budget, bursts, results, work, reservePods: reserve.pods };
   return JSON.stringify(checkpoint, (_, value: unknown) => (typeof value === 'number' ? shorten(value) : value));
 }

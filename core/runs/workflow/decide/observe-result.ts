@@ -6,7 +6,7 @@ import { decodeTaskId, type TaskIdFields } from '#core/base/task-id.ts';
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import type { PayloadLimits } from '#core/base/payload-limits.ts';
 import { isLongerThan, utf8Length } from '#core/base/utf8-length.ts';
-import { bytesLeftOut, inlineUrl } from '#core/celery/values/inline-value.ts';
+import { bytesLeftOut } from '#core/celery/values/inline-value.ts';
 import { largeListsTask, largeValuesTask, toRunStateText } from '#core/celery/values/large-value.ts';
 import type { StoredResult } from '#core/celery/results/result-meta.ts';
 import { decodeString } from '#core/celery/signature.ts';
@@ -127,9 +127,6 @@ function failureOf(stored: StoredResult): Failure {
   const unknown = stored.excType === 'NotRegistered' ? (stored.excMessageText ?? '') : '';
   if (unknown.includes(largeValuesTask)) return engineFailure('ValueUnavailable', largeValuesUnsupportedMessage);
   if (unknown.includes(largeListsTask)) return engineFailure('ValueUnavailable', longListsUnsupportedMessage);
-  // Workers of 0.10.0 take an inline value for a reference that they cannot follow. Remove in 0.12.0.
-  if (stored.excType === 'ValueUnavailable' && stored.resultText.includes(` bytes is in ${inlineUrl}, but`))
-    return engineFailure('ValueUnavailable', olderWorkerMessage);
   const traceback = stored.traceback === null ? nullText : stringifyJson(stored.traceback);
   return cutFailure({ exc: stored.resultText, traceback, worker: workerOf(stored) });
 }
@@ -141,10 +138,6 @@ const largeValuesUnsupportedMessage =
 const longListsUnsupportedMessage =
   'the task receives an array, a tensor, a frame or a list that is too long for a message, or uses stream or binary, ' +
   'and its worker cannot read such values; serve its queue with a WorkerPool';
-
-const olderWorkerMessage =
-  'the task receives an array, a tensor or a frame, which only workers of Arpeggio 0.11.0 or later can read; ' +
-  'upgrade the workers of its queue';
 
 /**
  * Returns the worker that stored a result. With `STARTED`, every worker includes its name. Otherwise Arpeggio's workers

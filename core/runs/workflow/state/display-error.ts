@@ -59,8 +59,7 @@ function visibleMessageOf(
 /** Python's error for an array, a NumPy scalar, a tensor or a frame in a result. */
 const arrayTypeError = /type (ndarray|memmap|bytearray|Tensor|DataFrame|Series|bool_?|u?int\d+|float\d+) is not JSON/;
 const arrayAdvice =
-  "only a Workflow's step in a WorkerPool of 0.11.0 or later can return it; elsewhere, convert it, or call " +
-  "kombu's register_type";
+  "only a Workflow's step in a WorkerPool can return it; elsewhere, convert it, or call " + "kombu's register_type";
 
 /**
  * Celery ends the message of MaxRetriesExceededError with the task's arguments (celery/app/task.py, `retry`), and a
