@@ -4,7 +4,7 @@ import type { KubeClient, KubeRequest } from '#io/kube/client.ts';
 import { errorOfResponse, KubeError } from '#io/kube/kube-error.ts';
 import { patchLease, readLease } from '#io/kube/lease-object.ts';
 import { Lease } from '#io/kube/lease.ts';
-import { partitionsAnnotation, SharedLease } from '#io/kube/shared-lease.ts';
+import { partitionsAnnotation } from '#io/kube/shared-lease.ts';
 import { runPartitioned } from '#operator/partitions/run-partitioned.ts';
 import { partitionTimes } from '#operator/partitions/hold-partition.ts';
 import { LocalPartition, type WatchCache } from '#operator/partitions/local-partition.ts';
