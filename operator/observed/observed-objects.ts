@@ -71,6 +71,7 @@ export interface Pod extends KubeObject {
     readonly nodeName?: string;
     readonly schedulingGates?: readonly { readonly name: string }[];
     readonly nodeSelector?: Readonly<Record<string, string>>;
+    readonly initContainers?: readonly { readonly name: string; readonly restartPolicy?: string }[];
     readonly containers?: readonly {
       readonly name: string;
       readonly image?: string;
@@ -93,6 +94,7 @@ export interface ContainerStatus {
   readonly image?: string;
   readonly restartCount?: number;
   readonly started?: boolean;
+  readonly ready?: boolean;
   readonly state?: {
     readonly waiting?: { readonly reason?: string; readonly message?: string };
     readonly running?: { readonly startedAt?: string };

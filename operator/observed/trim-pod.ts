@@ -21,6 +21,7 @@ const containerStatus: FieldMask<ContainerStatus> = {
   image: true,
   restartCount: true,
   started: true,
+  ready: true,
   state: { waiting: true, running: true, terminated },
   lastState: { terminated },
   allocatedResourcesStatus: true,
@@ -34,6 +35,7 @@ const podFields: FieldMask<Pod> = {
     nodeName: true,
     schedulingGates: true,
     nodeSelector: true,
+    initContainers: { name: true, restartPolicy: true },
     containers: { name: true, image: true, resources: { limits: { memory: true } } },
   },
   status: {

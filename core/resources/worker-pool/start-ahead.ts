@@ -2,6 +2,7 @@
 // expected work arrives. The status shows how long pods take to start, and the predictions (`guesses`) that have pods.
 import { z } from 'zod';
 import { maxHoursRule, count, duration, timestamp } from '../scalar-schemas.ts';
+import { startPhasesSchema } from './start-phases.ts';
 
 /** Maximum number of predictions in a pool's status, which is about 40 kB. */
 export const maxPredictions = 100;
@@ -45,6 +46,7 @@ export const podStartSchema = z.strictObject({
     .max(podStartSampleSize)
     .meta({ 'x-kubernetes-list-type': 'atomic' })
     .describe('The startup times of the latest pods, the newest first.'),
+  phases: startPhasesSchema.exactOptional(),
 });
 
 const predictionSchema = z.strictObject({

@@ -1,12 +1,18 @@
-// The schema of `status.startup` of a WorkerPool: which pod is loading the user's code, and what failed while loading.
+// The schema of `status.startup` of a WorkerPool: what a starting pod waits for, which pod is loading the user's code,
+// and what failed while loading.
 import { z } from 'zod';
 import { timestamp } from '../scalar-schemas.ts';
+import { startPhaseSchema } from './start-phases.ts';
 
 export const maxStartupErrorLength = 600;
 
 const pod = () => z.string().max(253).describe('The name of the pod.');
 
 export const startupStatusSchema = z.strictObject({
+  waiting: startPhaseSchema
+    .extend({ pod: pod(), since: timestamp().describe('When the operator first saw it in this phase.') })
+    .exactOptional()
+    .describe('The phase of the oldest pod that is starting, from its fifth second until its worker loads.'),
   loading: z
     .strictObject({
       pod: pod(),

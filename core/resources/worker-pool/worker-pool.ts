@@ -292,7 +292,9 @@ export const workerPoolStatusSchema = z
     remoteControl: remoteControlStatusSchema.exactOptional(),
     startup: startupStatusSchema
       .exactOptional()
-      .describe('Which pod is loading its code or model, and what failed while loading. Absent if neither applies.'),
+      .describe(
+        'What a starting pod waits for, which pod is loading its code or model, and what failed while loading.',
+      ),
     why: z
       .string()
       .max(64)

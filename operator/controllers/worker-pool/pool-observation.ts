@@ -4,6 +4,7 @@ import { isEjected, type StoredEjection } from '#core/tasks/attempts/ejection.ts
 import { defined } from '#core/base/defined.ts';
 import { fail, type Result } from '#core/base/result.ts';
 import type { RemoteControlStatus } from '#core/resources/worker-pool/remote-control.ts';
+import type { StartPhase } from '#core/resources/worker-pool/start-phases.ts';
 import type { StartupStatus } from '#core/resources/worker-pool/startup-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { startsForExpiring } from '#core/pools/scaling/ahead/expiring-work.ts';
@@ -68,6 +69,8 @@ export interface PoolObservation {
   /** Describes a draining pod that is cut off from Redis. */
   readonly cutOff?: CauseReport;
   readonly startup?: StartupStatus;
+  /** What each pod that is not ready waits for, by its name. */
+  readonly startPhases?: ReadonlyMap<string, StartPhase>;
   /** By the name of the pod. */
   readonly replacements?: ReadonlyMap<string, ReplacementReport>;
   readonly wrongClocks?: WrongClocks;

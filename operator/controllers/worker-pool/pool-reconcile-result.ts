@@ -1,6 +1,7 @@
 import type { UnusedPods } from '#core/resources/worker-pool/adaptive.ts';
 import type { PodEjection } from '#core/resources/worker-pool/ejection.ts';
 import type { AheadStatus, ExpiredTasksStatus, PodStart } from '#core/resources/worker-pool/start-ahead.ts';
+import type { StartupStatus } from '#core/resources/worker-pool/startup-status.ts';
 import type { TemplateStatus } from '#core/resources/worker-pool/template-status.ts';
 import type { AdaptiveMemory } from '#core/pools/scaling/adaptive/adaptive-state.ts';
 import type { ScalingSpec, ScalingVerdict } from '#core/pools/scaling/decide-replicas.ts';
@@ -25,6 +26,7 @@ export interface PoolReconcileResult {
   /** The Deployment after this reconcile. */
   readonly deployment?: Deployment;
   readonly podStart?: PodStart;
+  readonly waitingPod?: StartupStatus['waiting'];
   readonly ahead?: AheadStatus;
   /** Present for a pool with the adaptive policy. */
   readonly adaptive?: AdaptiveMemory;

@@ -4,6 +4,8 @@ import { defined } from '#core/base/defined.ts';
 import { plainText } from '#core/base/plain-text.ts';
 import { truncateText } from '#core/base/truncate.ts';
 import { startupFailedPrefix, withoutUserText } from '#core/tasks/execution/startup-report.ts';
+import { serverNamesOf } from '#core/resources/worker-pool/servers.ts';
+import type { StartPhase } from '#core/resources/worker-pool/start-phases.ts';
 import { maxStartupErrorLength, type StartupStatus } from '#core/resources/worker-pool/startup-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkerLease } from '#io/brokers/broker-depths.ts';
@@ -11,6 +13,7 @@ import { formatConditionTime } from '../../conditions/condition-list.ts';
 import type { PodFacts } from '../../conditions/pod-facts.ts';
 import type { Pod } from '../../observed/observed-objects.ts';
 import { podFactsOf, workerContainerOf } from '../../observed/workers/pod-facts.ts';
+import { startPhaseOf } from '../../observed/workers/start-phase.ts';
 import { templateHashOf } from '../../observed/releases/release.ts';
 
 interface Worker {
@@ -19,20 +22,27 @@ interface Worker {
   readonly lease: WorkerLease | undefined;
 }
 
-/** Returns the facts of these live pods, and `status.startup` unless it is empty. */
+/** Returns the facts of these live pods, the phases of those that are not ready, and `status.startup` unless it is empty. */
 export function observeStartup(
   pool: WorkerPool,
   pods: readonly Pod[],
   leases: readonly WorkerLease[],
   showResults: boolean,
-): { readonly pods: readonly PodFacts[]; readonly startup?: StartupStatus } {
+): {
+  readonly pods: readonly PodFacts[];
+  readonly startPhases: ReadonlyMap<string, StartPhase>;
+  readonly startup?: StartupStatus;
+} {
   const leaseByPod = new Map(leases.map((lease) => [lease.podUid, lease]));
   const workers = pods.map((pod) => ({ pod, facts: podFactsOf(pod), lease: leaseByPod.get(pod.metadata.uid ?? '') }));
   const [loading] = workers.flatMap(loadingOf).sort((one, other) => one.since.localeCompare(other.since));
   const found = errorOf(pool, workers);
   const error = found && { ...found, message: shownError(found.message, showResults) };
+  const servers = serverNamesOf(pool.spec);
+  const unready = workers.filter(({ facts }) => !facts.isReady);
   return {
     pods: workers.map((worker) => factsOf(worker, showResults)),
+    startPhases: new Map(unready.map(({ pod, facts }) => [facts.name, startPhaseOf(pod, servers)])),
     ...((loading ?? error) === undefined ? {} : { startup: defined({ loading, error }) }),
   };
 }

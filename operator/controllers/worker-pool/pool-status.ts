@@ -68,7 +68,7 @@ export function buildPoolStatus(
     ...defined({ slots: pass.seen.slots, deviceTime, podStart: shownPodStart(pool, pass), ahead: pass.ahead }),
     ...defined({ continuesCanvases: pass.seen.continuesCanvases }),
     ...defined({ keepsResultBackend: keepsResultBackend(pool, pass.seen.leases) }),
-    ...defined({ template: templateStatusOf(pass), startup: pass.seen.startup, ejections: pass.ejections }),
+    ...defined({ template: templateStatusOf(pass), startup: startupOf(pass), ejections: pass.ejections }),
     ...replacedStatusOf(pool, pass, nowMs),
     ...pass.failures,
     ...policyStatusOf(pass),
@@ -108,6 +108,10 @@ function policyStatusOf({ adaptive, unusedPods, expiredTasks }: PoolReconcileRes
 function gpuStatusOf({ seen }: PoolReconcileResult, gpuUse: StatusInputs['gpuUse']): Partial<WorkerPoolStatus> {
   const { faults = [] } = seen.gpus ?? {};
   return defined({ gpuFaults: faults.length === 0 ? undefined : [...faults], gpuUse });
+}
+
+function startupOf({ seen: { startup }, waitingPod }: PoolReconcileResult): WorkerPoolStatus['startup'] {
+  return waitingPod === undefined ? startup : { ...startup, waiting: waitingPod };
 }
 
 function replacedStatusOf({ status }: WorkerPool, { seen }: PoolReconcileResult, nowMs: number) {

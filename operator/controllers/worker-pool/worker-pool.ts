@@ -129,6 +129,7 @@ export class WorkerPoolController implements Controller {
       untilMs(state.ejections.recheckAtMs(), nowMs),
       untilMs(state.unresponsive.recheckAtMs, nowMs),
       untilMs(state.idleness.recheckAtMs(nowMs), nowMs),
+      untilMs(state.podStarts.recheckAtMs(nowMs), nowMs),
       templateRecheckMs(pass, state, nowMs),
     ]);
   }
@@ -180,6 +181,7 @@ export class WorkerPoolController implements Controller {
         expiredTasks: this.#deps.expiredTasks.observe(pool, expiryFactsOf(pool, seen, this.#deps.depths), nowMs),
       }),
       ...defined({ ejections: state.ejections.observe(pool, seen, nowMs) }),
+      waitingPod: state.podStarts.waiting(pool.status?.startup?.waiting, nowMs),
       ...defined({ rejection: findPodRejection(allPods, replicas, nowMs) }),
     };
   }

@@ -4626,9 +4626,40 @@ spec:
                       format: date-time
                   description: 'With runtime Celery: what became of Celery''s remote control commands.'
                 startup:
-                  description: Which pod is loading its code or model, and what failed while loading. Absent if neither applies.
+                  description: What a starting pod waits for, which pod is loading its code or model, and what failed while loading.
                   type: object
                   properties:
+                    waiting:
+                      description: The phase of the oldest pod that is starting, from its fifth second until its worker loads.
+                      type: object
+                      properties:
+                        phase:
+                          type: string
+                          enum:
+                            - Node
+                            - Image
+                            - InitContainer
+                            - Sidecar
+                            - Server
+                            - Loading
+                          description: 'What the pod waits for. Node: to be scheduled. Image: the pull of an image, or its volumes. InitContainer: that container''s end. Sidecar: its startup probe. Server: the readiness of a sidecar that tasks need. Loading: the worker''s code and model.'
+                        container:
+                          description: The container that it waits for.
+                          type: string
+                          maxLength: 63
+                        pod:
+                          type: string
+                          maxLength: 253
+                          description: The name of the pod.
+                        since:
+                          type: string
+                          maxLength: 64
+                          format: date-time
+                          description: When the operator first saw it in this phase.
+                      required:
+                        - phase
+                        - pod
+                        - since
                     loading:
                       description: The pod that has been loading for the longest time, at its start or after a process ended.
                       type: object
@@ -4957,6 +4988,35 @@ spec:
                         maxLength: 32
                       x-kubernetes-list-type: atomic
                       description: The startup times of the latest pods, the newest first.
+                    phases:
+                      maxItems: 32
+                      type: array
+                      items:
+                        type: object
+                        properties:
+                          phase:
+                            type: string
+                            enum:
+                              - Node
+                              - Image
+                              - InitContainer
+                              - Sidecar
+                              - Server
+                              - Loading
+                            description: 'What the pod waits for. Node: to be scheduled. Image: the pull of an image, or its volumes. InitContainer: that container''s end. Sidecar: its startup probe. Server: the readiness of a sidecar that tasks need. Loading: the worker''s code and model.'
+                          container:
+                            description: The container that it waits for.
+                            type: string
+                            maxLength: 63
+                          took:
+                            type: string
+                            maxLength: 32
+                            description: How long the phase took, such as 41.5s.
+                        required:
+                          - phase
+                          - took
+                      x-kubernetes-list-type: atomic
+                      description: The phases of the latest start, in their order.
                   required:
                     - usual
                     - latest

@@ -7,6 +7,7 @@ import { faultCause } from './pool-blockers.ts';
 import { loadingCause } from './pool-startup.ts';
 import { restartsCause } from './restarting-workers.ts';
 import { targetWaitOf } from './scaling-policy.ts';
+import { waitingPodCause } from './slow-start.ts';
 import { conditionOf, pluralize, type Cause, type ObservedPool, type ObservedQueue, type WhyContext } from '../why.ts';
 
 function wantsMorePods(pool: ObservedPool): boolean {
@@ -41,8 +42,8 @@ export function startingPodsCause(pool: ObservedPool, context: WhyContext): Caus
   if (faultCause(pool, context) !== undefined) return undefined;
   if (replicas === 0) return { cause: 'PodsStarting', pool: name, sentence: `WorkerPool ${name} has no pod yet` };
   const starting = replicas - readyReplicas;
-  const loading = loadingCause(pool, context);
-  if (loading !== undefined || starting <= 0) return loading;
+  const phase = loadingCause(pool, context) ?? waitingPodCause(pool, context);
+  if (phase !== undefined || starting <= 0) return phase;
   const pods = `${pluralize(starting, 'pod')} of WorkerPool ${name} ${starting === 1 ? 'is' : 'are'} starting`;
   const sentence = `${pods}; ${readyReplicas} of ${replicas} ready`;
   return { cause: 'PodsStarting', pool: name, sentence, command: podsCommand('get pods', metadata) };

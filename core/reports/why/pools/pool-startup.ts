@@ -10,20 +10,36 @@ import { withPreforkAdvice } from './prefork-advice.ts';
 /** No load is cut short, so one that may hang gets a warning after this time. */
 const longLoadMs = 600_000;
 
-export function loadingCause(pool: ObservedPool, { nowMs }: WhyContext): Cause | undefined {
-  const { metadata, status = {} } = pool;
-  const { startup, replicas = 0, readyReplicas = 0 } = status;
-  if (startup?.loading === undefined) return undefined;
-  const { pod, since, isConnected } = startup.loading;
+interface StartingPod {
+  readonly pod: string;
+  readonly since: string;
+  /** Follows "has been". */
+  readonly activity: string;
+  readonly command: string;
+}
+
+export function startingPodCause(
+  { metadata, status: { replicas = 0, readyReplicas = 0 } = {} }: ObservedPool,
+  { pod, since, activity, command }: StartingPod,
+  { nowMs }: WhyContext,
+): Cause {
   const seconds = nowMs === undefined ? undefined : Math.max(1, Math.round((nowMs - msOf(since)) / 1000));
   const time = seconds === undefined ? `since ${since}` : `for ${formatDuration(seconds * 1000)}`;
-  const activity = isConnected ? 'loading' : 'loading its code or connecting';
   return {
     cause: 'PodsStarting',
     pool: metadata.name,
     sentence: `pod ${pod} of WorkerPool ${metadata.name} has been ${activity} ${time}; ${readyReplicas} of ${replicas} ready`,
-    command: `kubectl logs -n ${metadata.namespace} ${pod} ${logOptionsOf(pool)}`.trim(),
+    command,
   };
+}
+
+export function loadingCause(pool: ObservedPool, context: WhyContext): Cause | undefined {
+  const { loading, waiting } = { ...pool.status?.startup };
+  // A worker may start before its server is ready. The server is then what the pod waits for.
+  if (loading === undefined || loading.pod === waiting?.pod) return undefined;
+  const activity = loading.isConnected ? 'loading' : 'loading its code or connecting';
+  const command = `kubectl logs -n ${pool.metadata.namespace} ${loading.pod} ${logOptionsOf(pool)}`.trim();
+  return startingPodCause(pool, { ...loading, activity, command }, context);
 }
 
 export function startupErrorTroubles(pool: ObservedPool): readonly Trouble[] {

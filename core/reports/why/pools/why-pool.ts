@@ -23,6 +23,7 @@ import { describePoolCommands, remoteControlTroubles } from './remote-control.ts
 import { restartsCause } from './restarting-workers.ts';
 import { adaptiveResults, describeOpenWindow, unusedPodTroubles, windowTroubles } from './scaling-policy.ts';
 import { sharedQueueTroubles } from './shared-queues.ts';
+import { slowStartHint, waitingPodCause } from './slow-start.ts';
 import { isStale, unknownWithoutOperator } from '../stale-status.ts';
 import { troubleOf } from '../doctor/root-cause.ts';
 import { combineWhys, warningsOf, combineSeriousTroubles } from '../combine-explanations.ts';
@@ -43,7 +44,10 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
     (status?.conditions === undefined
       ? notReconciled
       : (blockedByQueue(pool, context) ?? withPredictions(describeWorkingPool(pool, context), pool, context)));
-  const results = isStale(metadata, context) ? [] : [...adaptiveResults(pool), ...describeOpenWindow(pool)];
+  // The phase adds its time to a fault, such as that no node fits the pod yet.
+  const results = isStale(metadata, context)
+    ? []
+    : [waitingPodCause(pool, context), ...adaptiveResults(pool), ...describeOpenWindow(pool)];
   return combineWhys([
     why,
     ...describePoolCommands(pool),
@@ -54,6 +58,7 @@ export function whyPool(pool: ObservedPool, context: WhyContext = {}): Why {
     ...describeWorkload(pool),
     ...results,
     describeGpuUse(pool),
+    slowStartHint(pool),
     perTaskHint(pool),
     heldEtasHint(pool, context),
   ]);

@@ -233,6 +233,6 @@ describe("the startup time of a pool's pods", () => {
   ])('is measured only from a clean start that the operator observed: it %s', (_what, looks, measured) => {
     const starts = new PodStartTimer();
     const shown = looks.map((seen, at) => starts.observe(before, seen as PoolObservation, at * 30_000));
-    expect(shown.at(-1)).toEqual({ usual: '50s', latest: [...measured, '50s', '40s'] });
+    expect(shown.at(-1)).toMatchObject({ usual: '50s', latest: [...measured, '50s', '40s'] });
   });
 });
