@@ -172,6 +172,9 @@ export const withSerializers: readonly string[] = [...releases['5.6.3'], 'msgpac
 /** celery-batches 0.11 requires a Celery below 5.7. */
 export const withCeleryBatches: readonly string[] = [...releases['5.6.3'], 'celery-batches==0.11'];
 
+/** The same with Django and Sentry. Only the benchmark needs it. */
+export const withBatchesAndSentry: readonly string[] = [...withCeleryBatches, 'django==6.1.4', 'sentry-sdk==3.1.0'];
+
 /** The oldest release for the oldest Python, with what the pool `asyncio` needs. */
 export const withOldestGreenlet: readonly string[] = [...withOldestPython('5.2.7'), 'greenlet==3.1.1'];
 

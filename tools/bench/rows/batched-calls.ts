@@ -1,8 +1,9 @@
 // Benchmark row `batched-calls`: single calls of a model that waits for a simulated device. It compares a `BatchTask` in
-// a pool with default settings, a TypeScript task with `batchSize`, and celery-batches on native Celery.
+// a pool with default settings, a TypeScript task with `batchSize`, and celery-batches on native Celery. A second
+// Python worker on each side runs the same task in a Django app with Sentry.
 import { join } from 'node:path';
 import { ROOT } from '../../../scripts/command.ts';
-import { startCeleryWorker, withCeleryBatches } from '../../../test/support/celery/celery.ts';
+import { startCeleryWorker, withBatchesAndSentry, withCeleryBatches } from '../../../test/support/celery/celery.ts';
 import { plainConnection } from '../../../test/support/connection.ts';
 import { startLaunched } from '../../../test/support/launched-celery.ts';
 import { startWorker } from '../../../test/support/worker-process.ts';
@@ -10,13 +11,18 @@ import type { BenchOptions } from '../bench-options.ts';
 import { launcherOf } from '../celery-pool.ts';
 import { drainRateWithCpu } from '../drain-rate.ts';
 import { startBenchRedis } from '../round-trip.ts';
-import type { Row, Values } from '../row.ts';
+import type { Row } from '../row.ts';
 import { formatCount, sized } from '../size.ts';
 import type { WorkerQueue } from '../staged-queue.ts';
 
 const batchSize = 64;
 const queue = 'bench-batched-calls';
 const nodeQueue = `${queue}-node`;
+const pythonApps = {
+  bare: { file: 'simulated_model_app.py', requirements: withCeleryBatches, queue },
+  django: { file: 'django_sentry_app.py', requirements: withBatchesAndSentry, queue: `${queue}-django` },
+};
+type PythonApp = (typeof pythonApps)['bare'];
 const callsOf = (options: BenchOptions): number => batchSize * sized(options, 50);
 
 export const batchedCallsRow: Row = {
@@ -53,6 +59,14 @@ export const batchedCallsRow: Row = {
       ratioTarget: { times: 1.5, of: ['Celery'] },
     },
     {
+      key: 'labelWithSentry',
+      what: 'the calls with small results, in a Django app with Sentry',
+      unit: '/s',
+      better: 'Higher',
+      ratioTarget: { times: 1, of: ['Celery'] },
+      note: 'Sentry samples every trace, and its transport discards the events',
+    },
+    {
       key: 'labelCpu',
       what: "the Python worker's CPU time for a call with a small result",
       unit: 'µs',
@@ -65,45 +79,52 @@ export const batchedCallsRow: Row = {
     const redis = await startBenchRedis(options);
     await using stack = new AsyncDisposableStack();
     stack.defer(() => redis.stop());
-    const python = await startLaunched({
-      ...workerOptionsFor(redis.url, 'Arpeggio'),
-      podUid: 'batched-calls',
-      launcher: await launcherOf(options),
-      args: ['-l', 'WARNING'],
+    const ofPython = await warmUpPython(options, redis.url, async (app) => {
+      const worker = await startLaunched({
+        ...workerOptionsFor(app, redis.url, 'Arpeggio'),
+        podUid: app.queue,
+        launcher: await launcherOf(options),
+        args: ['-l', 'WARNING'],
+      });
+      return stack.adopt(worker, () => worker.stop()).pid;
     });
-    stack.defer(() => python.stop());
     const node = await startTypeScriptWorker(redis.url);
     stack.defer(() => node.stop('SIGTERM').then(() => undefined));
-    const ofPython = await warmUp(options, { redisUrl: redis.url, name: queue }, python.pid);
     const ofNode = await warmUp(options, { redisUrl: redis.url, name: nodeQueue }, node.child.pid ?? 0);
-    return await measureRounds(async () => valuesOf(await ofPython(), await ofNode()));
+    return await measureRounds(async () => ({
+      ...(await ofPython()),
+      labelOfNode: (await ofNode('label')).perSecond,
+      vectorOfNode: (await ofNode('vector')).perSecond,
+    }));
   },
   peers: {
     Celery: async ({ options, redisUrl }, { measureRounds }) => {
-      const settings = ['--prefetch-multiplier', String(2 * batchSize), '--without-gossip'];
-      const worker = await startCeleryWorker({
-        ...workerOptionsFor(redisUrl, 'Celery'),
-        logLevel: 'WARNING',
-        settings,
+      await using stack = new AsyncDisposableStack();
+      const ofCelery = await warmUpPython(options, redisUrl, async (app) => {
+        const worker = await startCeleryWorker({
+          ...workerOptionsFor(app, redisUrl, 'Celery'),
+          logLevel: 'WARNING',
+          settings: ['--prefetch-multiplier', String(2 * batchSize), '--without-gossip'],
+        });
+        return stack.adopt(worker, () => worker.stop()).pid;
       });
-      try {
-        const ofCelery = await warmUp(options, { redisUrl, name: queue }, worker.pid);
-        return await measureRounds(async () => valuesOf(await ofCelery()));
-      } finally {
-        await worker.stop();
-      }
+      // Celery's worker is the peer of both runtimes.
+      return await measureRounds(async () => {
+        const values = await ofCelery();
+        return { ...values, labelOfNode: values.label, vectorOfNode: values.vector };
+      });
     },
   },
 };
 
 /** Both sides have the newest Celery that celery-batches allows. */
-function workerOptionsFor(redisUrl: string, side: 'Arpeggio' | 'Celery') {
+function workerOptionsFor(app: PythonApp, redisUrl: string, side: 'Arpeggio' | 'Celery') {
   return {
-    app: join(ROOT, 'tools', 'bench', 'celery', 'simulated_model_app.py'),
-    requirements: withCeleryBatches,
+    app: join(ROOT, 'tools', 'bench', 'celery', app.file),
+    requirements: app.requirements,
     env: { BENCH_BATCH_SIZE: String(batchSize), BENCH_SIDE: side },
     connection: plainConnection(redisUrl),
-    queues: [queue],
+    queues: [app.queue],
     concurrency: 1,
   };
 }
@@ -119,24 +140,29 @@ function startTypeScriptWorker(redisUrl: string) {
   });
 }
 
-type Round = Readonly<Record<'label' | 'vector', { readonly perSecond: number; readonly cpuMicros: number }>>;
-
-/** Resolves to a function that measures one round of this worker. */
-async function warmUp(options: BenchOptions, workerQueue: WorkerQueue, pid: number): Promise<() => Promise<Round>> {
-  const drain = (task: string, tasks = callsOf(options)) =>
+/** Resolves to a function that measures this worker with the calls of one task. */
+async function warmUp(options: BenchOptions, workerQueue: WorkerQueue, pid: number) {
+  const drain = (task: 'label' | 'vector', tasks = callsOf(options)) =>
     drainRateWithCpu(workerQueue, { task, tasks, kwargsOf: (nth) => ({ items: nth }) }, pid);
   await drain('label', batchSize);
-  return async () => ({ label: await drain('label'), vector: await drain('vector') });
+  return drain;
 }
 
-/** Celery's one worker is the peer of both runtimes. */
-function valuesOf(python: Round, node = python): Values {
-  return {
-    label: python.label.perSecond,
-    vector: python.vector.perSecond,
-    labelOfNode: node.label.perSecond,
-    vectorOfNode: node.vector.perSecond,
-    labelCpu: python.label.cpuMicros,
-    vectorCpu: python.vector.cpuMicros,
+/** `start` resolves to the pid of an app's worker. This resolves to a function that measures one round of both apps. */
+async function warmUpPython(options: BenchOptions, redisUrl: string, start: (app: PythonApp) => Promise<number>) {
+  const warm = async (app: PythonApp) => warmUp(options, { redisUrl, name: app.queue }, await start(app));
+  const bare = await warm(pythonApps.bare);
+  const django = await warm(pythonApps.django);
+  return async () => {
+    const label = await bare('label');
+    const vector = await bare('vector');
+    const withSentry = await django('label');
+    return {
+      label: label.perSecond,
+      vector: vector.perSecond,
+      labelWithSentry: withSentry.perSecond,
+      labelCpu: label.cpuMicros,
+      vectorCpu: vector.cpuMicros,
+    };
   };
 }
