@@ -54,7 +54,7 @@ export class RecordingRunner implements CallRunner {
       if (given !== undefined) Object.assign(recorded, copyOf({ args: given.args, kwargs: given.named }));
       support.hasValues?.();
     };
-    const outcome = await (support.batch?.join(call, support, (...all) => this.#runBusy(...all)) ??
+    const outcome = await (support.batch?.join(call, { ...support, hasValues }, (...all) => this.#runBusy(...all)) ??
       this.#runBusy(call, { ...support, hasValues }));
     // The worker ignores what a task returns or throws after it has been stopped for good.
     if (isHardStop(support.signal().reason)) recorded.outcome = 'Stopped';

@@ -4,9 +4,13 @@ import { decodeTaskId, encodeTaskId } from '#core/base/task-id.ts';
 import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import { RunWorld } from './run-world.ts';
 
-test.each(['receives', 'misses'])(
-  "a task that a stopping worker requeued does not hit its `timeLimit` while queued (the operator %s the worker's report)",
-  async (how) => {
+test.each([
+  { why: 'a stopping worker', how: 'receives', fields: { error: interruptedError } },
+  { why: 'a stopping worker', how: 'misses', fields: { error: interruptedError } },
+  { why: 'a failed batch', how: 'receives', fields: { batch: { size: 2, limit: 2, heldMs: 0, isSplit: true } } },
+])(
+  "a task that $why requeued does not hit its `timeLimit` while queued (the operator $how the worker's report)",
+  async ({ how, fields }) => {
     const world = new RunWorld();
     const spec = { task: 'add', timeLimit: '30s' };
     const engine = await world.engine();
@@ -22,7 +26,7 @@ test.each(['receives', 'misses'])(
     expect(state()).toBe('Running');
 
     if (how === 'misses') engine.close();
-    await report({ attempt: 'Requeued', error: interruptedError });
+    await report({ attempt: 'Requeued', ...fields });
     if (how === 'misses') driver = await world.begin(await world.engine(), spec);
     await world.clock.advance(120_000);
     expect(state()).toBe('Retrying');

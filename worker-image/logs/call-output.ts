@@ -11,11 +11,9 @@ type Output = Pick<CallHost, 'log' | 'print'>;
  * Wraps the host of a call whose log is journaled. Output goes into the journal first, in the thread that runs the
  * call.
  */
-export function withJournal<Host extends Output>(
-  host: Host,
-  { request, logging }: TaskCall,
-  hasEnded: () => boolean,
-): Host {
+export function withJournal<Host extends Output>(host: Host, call: TaskCall, hasEnded: () => boolean): Host {
+  // A shared run has no attempt of its own. After a crash, its calls run alone and write their own lines.
+  const { request, logging } = call.members?.[0] ?? call;
   if (typeof logging !== 'number') return host;
   const attempt = { id: request.id, task: request.task, retries: request.retries, beganAtMs: logging };
   let isFirst = true;

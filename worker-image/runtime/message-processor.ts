@@ -18,8 +18,10 @@ import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import { AttemptEventReporter } from './reporting/attempt-events.ts';
 import { settleUnreadable } from './intake/unreadable-message.ts';
-import { SharedRun } from './batching/shared-run.ts';
-import type { WaitingCall } from './batching/waiting-batches.ts';
+import { RunningBatch } from './batching/running-batch.ts';
+import type { RunsBatch } from './runners/call-runner.ts';
+import { requeue } from './intake/requeue-unstarted.ts';
+import type { DueBatch } from './batching/waiting-batches.ts';
 import { Ejection } from './ejection.ts';
 import type { SkippedCalls } from './intake/skipped-calls.ts';
 import { handleCarrier } from './errback-carrier.ts';
@@ -139,24 +141,27 @@ export class MessageProcessor {
   }
 
   /** Runs calls in one slot, which is free again when all of them are released. */
-  async handleBatch(calls: readonly WaitingCall[], message: TaskMessage): Promise<void> {
+  async handleBatch({ calls, limit, reducedTo, onEnd }: DueBatch, message: TaskMessage): Promise<void> {
     const { ports, runs } = this.#options;
     const beganMs = ports.nowMs();
-    const batch = new SharedRun({
+    const batch = new RunningBatch({
       message,
-      clock: ports,
+      ports,
       reportIfFatal: (outcome) => this.ejection?.reportIfFatal(message, outcome),
+      mayContinue: () => this.#onIdle === undefined && this.ejection?.skips(message.task) !== true,
+      onRerun: () => calls.forEach(({ delivery }) => this.#attemptEvents?.batchWasSplit(delivery)),
     });
     this.#busy += 1;
     this.#runningBatches += 1;
     runs.tally.work.began(beganMs);
-    await Promise.all(
-      calls.map(async ({ delivery, message: each }) => {
-        this.#attemptEvents?.began(delivery, each);
-        await this.#run(delivery, each, beganMs, batch).catch((error: unknown) => this.#logUnhandled(delivery, error));
-        this.#release(delivery);
-      }),
-    );
+    await batch.run(calls, async ({ delivery, message: each, sinceMs }, joins) => {
+      const heldMs = Math.floor(beganMs - sinceMs);
+      this.#attemptEvents?.joinedBatch(delivery, { size: calls.length, limit, heldMs, reducedTo });
+      this.#attemptEvents?.began(delivery, each);
+      await this.#run(delivery, each, beganMs, joins).catch((error: unknown) => this.#logUnhandled(delivery, error));
+      this.#release(delivery);
+    });
+    onEnd(ports.nowMs() - beganMs, batch.tooLargeSize);
     runs.tally.work.endedBatch(calls.length, beganMs, ports.nowMs());
     this.#runningBatches -= 1;
     this.#freeSlot();
@@ -285,7 +290,7 @@ export class MessageProcessor {
     }
   }
 
-  async #run(delivery: Delivery, message: TaskMessage, beganMs: number, batch?: SharedRun): Promise<void> {
+  async #run(delivery: Delivery, message: TaskMessage, beganMs: number, batch?: RunsBatch): Promise<void> {
     const { runs, events } = this.#options;
     const watcher = isAwaited(message) ? this.#primaryWatcher : undefined;
     events.started(message);
@@ -293,9 +298,7 @@ export class MessageProcessor {
     const outcome = await runs.run(delivery, message, message.id, batch);
     watcher?.ended(message, { mayRunAgain: outcome.kind === 'Retried' || outcome.kind === 'Requeued' });
     // The verdict comes first, because the worker could otherwise claim the task's retry.
-    const verdict = batch
-      ? batch.reportOnce(outcome, () => this.ejection?.ended(message, outcome, beganMs))
-      : this.ejection?.ended(message, outcome, beganMs);
+    const verdict = this.ejection?.ended(message, outcome, beganMs);
     if (verdict !== undefined) await verdict;
     await this.#end(delivery, message, { outcome, beganMs });
   }
@@ -338,7 +341,7 @@ export class MessageProcessor {
     };
     if (outcome.kind === 'Requeued') {
       reportEnd();
-      return this.#republishAtBack(delivery, markRequeued(delivery.text) ?? delivery.text);
+      return this.#requeue(delivery, outcome);
     }
     const context = this.#settleContext();
     const native = settle(message, outcome, context);
@@ -353,6 +356,12 @@ export class MessageProcessor {
     else ({ ended } = await this.#endStep(delivery, step, { mergedInto, apply }));
     // Events come last, so that whoever receives one finds the result.
     reportEnd(ended);
+  }
+
+  /** A call from a failed batch keeps its place in the queue. As a redelivered call, it then runs alone. */
+  #requeue(delivery: Delivery, { isFromBatch }: Outcome & { kind: 'Requeued' }): Promise<void> {
+    const text = markRequeued(delivery.text) ?? delivery.text;
+    return isFromBatch ? requeue([{ ...delivery, text }], this.#options.ports) : this.#republishAtBack(delivery, text);
   }
 
   #endCall(

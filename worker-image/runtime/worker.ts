@@ -9,7 +9,7 @@ import { serveRemoteControl } from '../control/dispatch-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './runners/call-runner.ts';
 import { HOLD_MS, Overlap } from './batching/overlap.ts';
-import { WaitingBatches, type WaitingCall } from './batching/waiting-batches.ts';
+import { WaitingBatches, type DueBatch, type WaitingCall } from './batching/waiting-batches.ts';
 import { MAX_CLAIM_SIZE, claimSizeFor } from './intake/claim-size.ts';
 import { DelayBuffer, delayedLimits } from './intake/delay-buffer.ts';
 import { EtaScheduler, type EtaMessage } from './intake/eta-scheduler.ts';
@@ -76,7 +76,7 @@ export class TaskWorker implements ControlledWorker {
     this.#overlap = this.#openOverlap();
     this.runs = new TaskExecutor(ports, settings, this.#overlap);
     this.delayed = new DelayBuffer(settings.delayed ?? delayedLimits, ports);
-    this.batches = new WaitingBatches(ports, MAX_DUE_PER_SLOT * settings.concurrency, () => this.#startBatches());
+    this.batches = this.#openBatches();
     this.#skipped = new SkippedCalls(this.delayed, this.queues, ports);
     this.rateLimits = new RateLimits({
       tasks: ports.tasks,
@@ -115,6 +115,17 @@ export class TaskWorker implements ControlledWorker {
         keep: ({ delivery, message }, delayMs) => this.#wait(delivery, { todo: 'Wait', message, delayMs }),
         begin: (delivery) => this.#resume(delivery),
       });
+  }
+
+  #openBatches(): WaitingBatches {
+    const { concurrency: slots, isAlone } = this.settings;
+    return new WaitingBatches({
+      ...this.#ports,
+      slots,
+      maxSlots: MAX_DUE_PER_SLOT * slots,
+      onDue: () => this.#startBatches(),
+      requeue: isAlone === true ? undefined : (deliveries) => void requeue(deliveries, this.#ports),
+    });
   }
 
   #openOverlap(): Overlap {
@@ -268,7 +279,8 @@ export class TaskWorker implements ControlledWorker {
       return consumer.awaitWork(this.#stop.signal);
     }
     const minClaimSize = this.#minClaimSize;
-    const isUseful = await this.#dispatch(deliveries, (delivery, decision) => this.#start(delivery, decision));
+    // A later message must not take the slot of a due batch, which would be requeued again and again.
+    const isUseful = await this.#dispatch(deliveries, (each, todo) => this.#start(each, todo, this.batches.dueCount));
     this.#afterClaim(isUseful);
     if (!isUseful && this.#minClaimSize <= minClaimSize) await pause(this.#ports, NOTHING_DUE_PAUSE_MS);
     else if (consumer.isDrained === true && this.busy < this.#capacity) await consumer.awaitWork(this.#stop.signal);
@@ -310,18 +322,17 @@ export class TaskWorker implements ControlledWorker {
 
   #startBatches(): void {
     while (!this.batches.isEmpty && this.busy < this.#capacity && !this.#stop.signal.aborted) {
-      const calls = this.batches.take(this.#capacity - this.busy);
-      if (calls === undefined) return;
-      this.#startBatch(calls);
+      const batch = this.batches.take(this.#capacity - this.busy);
+      if (batch === undefined) return;
+      this.#startBatch(batch);
     }
+    if (!this.batches.isEmpty && !this.#stop.signal.aborted) this.batches.requeueSurplus();
   }
 
-  #startBatch(calls: readonly WaitingCall[]): void {
-    const stale = calls.filter((call) => this.#isStale(call));
-    const ready = calls.filter((call) => !stale.includes(call));
-    const [first, second] = ready;
-    if (first !== undefined && second !== undefined) void this.#processor.handleBatch(ready, first.message);
-    else if (first !== undefined) this.#processor.handle(first.delivery, { todo: 'Run', message: first.message });
+  #startBatch(batch: DueBatch): void {
+    const stale = batch.calls.filter((call) => this.#isStale(call));
+    const calls = batch.calls.filter((call) => !stale.includes(call));
+    if (calls[0] !== undefined) void this.#processor.handleBatch({ ...batch, calls }, calls[0].message);
     for (const { delivery } of stale) this.#route(delivery);
   }
 
@@ -407,10 +418,10 @@ export class TaskWorker implements ControlledWorker {
   }
 
   /** Returns false if there is no slot for the message: all are in use, or a suspect limits the concurrency. */
-  #start(delivery: Delivery, decision: ReadyMessage): boolean {
+  #start(delivery: Delivery, decision: ReadyMessage, reservedSlots = 0): boolean {
     const capacity = Math.min(this.#capacity, delivery.suspicion?.atOnce ?? Infinity);
     const waitsForBatch = decision.todo === 'Run' && this.batches.add(delivery, decision.message);
-    if (!waitsForBatch && decision.todo !== 'End' && this.busy >= capacity) return false;
+    if (!waitsForBatch && decision.todo !== 'End' && this.busy + reservedSlots >= capacity) return false;
     if (decision.todo === 'Run') this.rateLimits.began(decision.message);
     this.events.received(delivery, decision);
     if (!waitsForBatch) this.#processor.handle(delivery, decision);

@@ -14,7 +14,10 @@ type Log = (message: string, fields?: Readonly<Record<string, unknown>>) => void
 
 /** What a task can use while it runs. */
 export interface TaskContext {
+  /** In a run that several calls of a batch share, it has a new id, no key, and only what their requests have in common. */
   readonly request: TaskRequest;
+  /** The request of each item of a batch, in order. Outside a batch it has only `request`. */
+  readonly batchRequests: readonly TaskRequest[];
   /** Aborts when the task should stop. Pass it to `fetch` and similar functions. */
   readonly signal: AbortSignal;
   /**
@@ -54,7 +57,12 @@ export function currentRequest(): TaskRequest | undefined {
   return currentOrigin.getStore()?.context?.().request;
 }
 
-const findTaskId = (): string | undefined => currentRequest()?.id;
+/** A shared run of a batch is no call, so what it sends has no parent. */
+function findTaskId(): string | undefined {
+  const context = currentOrigin.getStore()?.context?.();
+  return context?.batchRequests[0] === context?.request ? context?.request.id : undefined;
+}
+
 const findHeaders = (): TaskRequest['headers'] | undefined => currentRequest()?.headers;
 
 /** The context of the task that calls this function, directly or through other functions. Throws outside a task. */
@@ -97,13 +105,14 @@ const signalProperty = {
   },
 };
 
-export function buildContext(request: TaskRequest, host: CallHost): TaskContext {
+export function buildContext(request: TaskRequest, batchRequests: readonly TaskRequest[], host: CallHost): TaskContext {
   const log =
     (level: LogLevel): Log =>
     (message, fields = {}) =>
       host.log(level, message, fields);
   const context: Omit<TaskContext, 'signal'> = {
     request,
+    batchRequests,
     stopDeadline,
     log: { debug: log('debug'), info: log('info'), warn: log('warn'), error: log('error') },
     retry(options = {}) {

@@ -58,6 +58,8 @@ export interface AttemptBatch {
   readonly reducedTo?: number | undefined;
   /** Set once a run of the whole batch has decided nothing, so that its calls run again. */
   readonly isSplit?: true;
+  /** Grows with each further run of the batch. The changed event restarts the operator's clock for a step's `timeLimit`. */
+  readonly reruns?: number;
 }
 
 /**

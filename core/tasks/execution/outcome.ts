@@ -43,8 +43,8 @@ export type Outcome =
     } & RaisedError)
   /** The task stores no result, whatever it did. A duplicate gets the `state` that its primary set before. */
   | { readonly kind: 'Ignored'; readonly state?: { readonly status: string; readonly resultText: JsonText } }
-  /** The task asks for its message to be requeued, so it has not ended. */
-  | { readonly kind: 'Requeued' }
+  /** The task asks for its message to be requeued, or its batch has left it without an outcome. It has not ended. */
+  | { readonly kind: 'Requeued'; readonly isFromBatch?: true }
   /** No errback is called. The reason is `expired` or `revoked` before the task ran, `terminated` while it ran. */
   | { readonly kind: 'Revoked'; readonly reason: string }
   | { readonly kind: 'NotRegistered' }

@@ -72,6 +72,14 @@ describe.each(['Redis', 'RabbitMQ'])('on %s, a TypeScript worker', (broker) => {
     expect(ends).toEqual(['b', 'RangeError', 'c', 'd', 'WorkerLostError', 'e']);
   });
 
+  test('fails only the call that hangs, and runs the others again through their queue', async () => {
+    const { send, start, until } = await open('slow');
+    const items = ['hang', 'a', 'b'];
+    await send('withLimit', items);
+    await start();
+    expect(await until(items)).toEqual(['TimeLimitExceeded', ['a', 1], ['b', 1]]);
+  });
+
   test('that is killed loses no call of its batch, and one that drains finishes its batch', async () => {
     const { send, start, until } = await open('stopped');
     const killed = itemsOf(5, 'k');
@@ -160,9 +168,9 @@ for at, tenant in enumerate('aba'):
       (await redis.resultKeys().lrange(attemptEventListKey, 0, -1))
         .flatMap((text) => (JSON.parse(text) as AttemptEventBatch).notes)
         .filter(({ queue, attempt }) => queue === 'history' && attempt !== 'Begun')
-        .map(({ id, attempt }) => `${id} ${attempt}`)
+        .map(({ id, attempt, batch }) => `${id} ${attempt} ${batch?.size} ${batch?.reruns}`)
         .toSorted();
-    await expect.poll(ends).toEqual(['history0 Returned', 'history1 Raised', 'history2 Returned']);
+    await expect.poll(ends).toEqual(['history0 Returned 3 4', 'history1 Raised 3 5', 'history2 Returned 3 6']);
   });
 
   test('with `unique`, a duplicate is no item, and gets the result of its own primary call', async () => {

@@ -1,19 +1,36 @@
-// Collects claimed calls of tasks with `batchSize` until their batch gets a slot. A waiting call counts as its share of
-// one slot, so the worker holds no more calls than its free slots could start.
+// Collects claimed calls of tasks with `batchSize` until their batch gets a slot. The worker claims as many calls as
+// could fill its free slots. If they form more batches than it can start soon, the others return to their queues.
 import type { TaskMessage } from '#core/celery/task-message.ts';
+import type { AttemptBatch } from '#core/tasks/attempts/attempt-event.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
-import type { TaskInfos } from '../runners/call-runner.ts';
-import type { WorkerClock } from '../worker-clock.ts';
 import type { WorkerPorts } from '../worker-ports.ts';
 import { batchKeyOf } from './batch-key.ts';
+import { HOLD_MS } from './overlap.ts';
+import { SizeLimits } from './size-limits.ts';
 
 export interface WaitingCall {
   readonly delivery: Delivery;
   readonly message: TaskMessage;
+  readonly sinceMs: number;
+}
+
+export interface DueBatch extends Pick<AttemptBatch, 'limit' | 'reducedTo'> {
+  readonly calls: readonly WaitingCall[];
+  readonly onEnd: (tookMs: number, tooLargeSize: number | undefined) => void;
+}
+
+interface WaitingBatchesOptions extends Pick<WorkerPorts, 'tasks' | 'after' | 'nowMs'> {
+  readonly slots: number;
+  /** Bounds the calls that come without a claim, such as those whose eta has come. */
+  readonly maxSlots: number;
+  readonly onDue: () => void;
+  /** Undefined if no other worker could run the calls. */
+  readonly requeue: ((deliveries: readonly Delivery[]) => void) | undefined;
 }
 
 interface WaitingBatch {
   readonly key: string;
+  readonly task: string;
   readonly size: number;
   calls: WaitingCall[];
   /** Cancels the timer of `batchWait`. Undefined once the batch may start. */
@@ -29,17 +46,17 @@ export class WaitingBatches {
   readonly #batches = new Set<WaitingBatch>();
   /** By key, the batch that is not full yet. */
   readonly #open = new Map<string, WaitingBatch>();
-  readonly #tasks: TaskInfos;
-  readonly #after: WorkerClock['after'];
-  readonly #onDue: () => void;
-  readonly #maxSlots: number;
+  readonly #options: WaitingBatchesOptions;
+  readonly #limits = new SizeLimits();
+  /** How long the latest batch has kept its slot. */
+  #tookMs = Infinity;
+  /** How many of the next calls are probably those that were requeued, and so have had their `batchWait`. */
+  #requeuedCount = 0;
+  #cancelHold: (() => void) | undefined;
 
-  /** `maxSlots` bounds the calls that come without a claim, such as those whose eta has come. */
-  constructor({ tasks, after }: Pick<WorkerPorts, 'tasks' | 'after'>, maxSlots: number, onDue: () => void) {
-    this.#maxSlots = maxSlots;
-    this.#tasks = tasks;
-    this.#after = after;
-    this.#onDue = onDue;
+  constructor(options: WaitingBatchesOptions) {
+    this.#options = options;
+    const { tasks } = options;
     const sizes = [...tasks.values()].flatMap(({ name, batching }) =>
       batching ? [[name, batching.size] as const] : [],
     );
@@ -54,19 +71,29 @@ export class WaitingBatches {
     return [...this.#batches].flatMap(({ calls }) => calls);
   }
 
+  /** How many batches wait only for a slot. */
+  get dueCount(): number {
+    return this.isEmpty ? 0 : [...this.#batches].filter(isDue).length;
+  }
+
   /** Returns false for a call that runs alone, and if too many wait. */
   add(delivery: Delivery, message: TaskMessage): boolean {
-    const batching = this.#tasks.get(message.task)?.batching;
+    const { tasks, maxSlots, nowMs } = this.#options;
+    const batching = tasks.get(message.task)?.batching;
     const key = batching && batchKeyOf(delivery, message, batching);
     if (batching === undefined || key === undefined) {
       this.#expect(undefined);
       return false;
     }
-    if (this.#slotsTaken() >= this.#maxSlots) return false;
-    const { size, waitMs } = batching;
-    this.#expectTask(message.task, size);
-    const batch = this.#open.get(key) ?? this.#begin(key, size, waitMs);
-    if (batch.calls.push({ delivery, message }) >= size) {
+    if (this.#slotsTaken() >= maxSlots) return false;
+    const { task } = message;
+    const sinceMs = nowMs();
+    const size = this.#limits.sizeOf(task, batching.size, sinceMs);
+    this.#expectTask(task, size);
+    const batch =
+      this.#open.get(key) ?? this.#begin({ key, task, size }, this.#requeuedCount > 0 ? 0 : batching.waitMs);
+    this.#requeuedCount = Math.max(0, this.#requeuedCount - 1);
+    if (batch.calls.push({ delivery, message, sinceMs }) >= batch.size) {
       this.#open.delete(key);
       endWait(batch);
     }
@@ -84,11 +111,37 @@ export class WaitingBatches {
   }
 
   /** Removes the oldest batch that may start. None keeps waiting if the worker can claim no calls to fill it. */
-  take(freeSlots: number): readonly WaitingCall[] | undefined {
-    const due = this.#batches.values().find(({ stopWaiting }) => stopWaiting === undefined);
+  take(freeSlots: number): DueBatch | undefined {
+    const due = this.#batches.values().find(isDue);
     const batch = due ?? (this.#slotsTaken() >= freeSlots ? this.#batches.values().next().value : undefined);
-    if (batch !== undefined) this.#remove(batch);
-    return batch?.calls;
+    if (batch === undefined) return undefined;
+    this.#remove(batch);
+    this.#endHold();
+    const { calls, task, size } = batch;
+    const limit = this.#options.tasks.get(task)?.batching?.size ?? size;
+    const onEnd: DueBatch['onEnd'] = (tookMs, tooLargeSize) => {
+      this.#tookMs = tookMs;
+      if (tooLargeSize !== undefined) this.#limits.halve(task, tooLargeSize, { tookMs, nowMs: this.#options.nowMs() });
+    };
+    return { calls, limit, reducedTo: size < limit ? size : undefined, onEnd };
+  }
+
+  /**
+   * Call this when no slot is free. Keeps the due batches that should start within `HOLD_MS` at the pace of the latest
+   * one, and requeues the others. If no batch starts in that time, it requeues all.
+   */
+  requeueSurplus(keep = Math.floor((this.#options.slots * HOLD_MS) / this.#tookMs)): void {
+    const { requeue, after } = this.#options;
+    if (requeue === undefined) return;
+    const due = [...this.#batches].filter(isDue);
+    const surplus = due.slice(keep);
+    if (due.length === surplus.length) this.#endHold();
+    else this.#cancelHold ??= after(HOLD_MS, () => this.requeueSurplus(0));
+    if (surplus.length === 0) return;
+    for (const batch of surplus) this.#remove(batch);
+    const deliveries = surplus.flatMap(({ calls }) => calls.map(({ delivery }) => delivery));
+    this.#requeuedCount += deliveries.length;
+    requeue(deliveries);
   }
 
   /** Removes all calls, or only those for which `predicate` returns true. */
@@ -118,12 +171,17 @@ export class WaitingBatches {
     return Math.round(slots * 1e6) / 1e6;
   }
 
-  #begin(key: string, size: number, waitMs: number): WaitingBatch {
-    const batch: WaitingBatch = { key, size, calls: [], stopWaiting: undefined };
+  #endHold(): void {
+    this.#cancelHold?.();
+    this.#cancelHold = undefined;
+  }
+
+  #begin({ key, task, size }: Pick<WaitingBatch, 'key' | 'task' | 'size'>, waitMs: number): WaitingBatch {
+    const batch: WaitingBatch = { key, task, size, calls: [], stopWaiting: undefined };
     if (waitMs > 0)
-      batch.stopWaiting = this.#after(waitMs, () => {
+      batch.stopWaiting = this.#options.after(waitMs, () => {
         endWait(batch);
-        this.#onDue();
+        this.#options.onDue();
       });
     this.#batches.add(batch);
     this.#open.set(key, batch);
@@ -135,6 +193,10 @@ export class WaitingBatches {
     this.#batches.delete(batch);
     if (this.#open.get(batch.key) === batch) this.#open.delete(batch.key);
   }
+}
+
+function isDue({ stopWaiting }: WaitingBatch): boolean {
+  return stopWaiting === undefined;
 }
 
 function endWait(batch: WaitingBatch): void {

@@ -69,10 +69,11 @@ export class AttemptEventReporter {
     this.#joined.set(delivery, batch);
   }
 
-  /** Call this before `ended`. */
+  /** Call this before each further run of the batch, and before `ended`. */
   batchWasSplit(delivery: Delivery): void {
     const event = this.#running.get(delivery)?.event;
-    if (event?.batch !== undefined) event.batch = { ...event.batch, isSplit: true };
+    if (event?.batch === undefined) return;
+    event.batch = { ...event.batch, isSplit: true, reruns: (event.batch.reruns ?? 0) + 1 };
   }
 
   began(delivery: Delivery, message: TaskMessage, mergedInto?: string): void {

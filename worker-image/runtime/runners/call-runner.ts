@@ -9,7 +9,7 @@ import type { RequestValues } from '../../tasks/values/value-request.ts';
 
 /** Joins single calls into one run of their function. */
 export interface RunsBatch {
-  /** All calls must join in the same tick. `run` of the first one runs the batch, and any parts of it. */
+  /** A runner must call this synchronously. `run` runs the call alone, or a part of the batch that begins with it. */
   join(call: TaskCall, support: CallSupport, run: CallRunner['run']): Promise<Outcome>;
 }
 

@@ -1,7 +1,11 @@
 // Checks what the function of a task with `batchSize` gets and returns: an item from each call, and a result or an
 // error for each.
+import { types } from 'node:util';
 import { isError } from '../errors/is-error.ts';
-import { BatchMismatch } from './run-in-halves.ts';
+
+export class BatchMismatch extends Error {
+  override readonly name = 'BatchMismatch';
+}
 
 export function itemIn(args: readonly unknown[], at: number, task: string): unknown {
   if (at in args) return args[at];
@@ -21,9 +25,14 @@ export function resultsOfBatch(returned: unknown, count: number, task: string): 
   return Array.from({ length: count }, () => error);
 }
 
-/** The batch of a map is one call, which an error in place of any result fails. */
-export function withoutErrors(returned: unknown): unknown {
+/**
+ * The same for a map's batch, whose length the operator checks. It is one call, which an error in place of any result
+ * fails. `count` is undefined for a stream.
+ */
+export function resultsOfMapBatch(returned: unknown, count: number | undefined): unknown {
+  if (count !== undefined && (returned === undefined || returned === null)) return Array.from({ length: count });
   const error = Array.isArray(returned) ? returned.find(isError) : undefined;
   if (error !== undefined) throw error;
-  return returned;
+  // These would be encoded as bytes.
+  return types.isUint8Array(returned) || types.isUint8ClampedArray(returned) ? [...returned] : returned;
 }

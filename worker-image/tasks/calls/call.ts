@@ -45,8 +45,8 @@ export interface TaskCall {
   readonly kwargsText: JsonText;
   /** Set if the log of the attempt is stored. */
   readonly logging?: CallLogging | undefined;
-  /** Set for the first call of a batch: the further calls, whose items the function gets too. */
-  readonly others?: readonly TaskCall[] | undefined;
+  /** Set for a shared run of a batch, which has no arguments of its own: the calls whose items the function gets. */
+  readonly members?: readonly TaskCall[] | undefined;
 }
 
 /** The decoded arguments of a call. */
@@ -61,11 +61,9 @@ export type CallOutcome = Extract<
   { kind: 'Succeeded' | 'Failed' | 'Retried' | 'Ignored' | 'Requeued' | 'NotRegistered' }
 >;
 
-/** What a call with `others` ends with, once its function has run. It has no result of its own. */
+/** What a shared run ends with if its function has returned: an outcome for each call, and no result of its own. */
 export interface BatchOutcome extends Extract<Outcome, { kind: 'Succeeded' }> {
   readonly calls: readonly CallOutcome[];
-  /** Whether the function has thrown an error that may be due to only one of the calls. */
-  readonly maySplit: boolean;
 }
 
 export function isBatchOutcome(outcome: Outcome): outcome is BatchOutcome {

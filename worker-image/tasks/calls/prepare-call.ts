@@ -15,19 +15,32 @@ export interface PreparedCall extends TaskCall {
   readonly given?: CallArguments | undefined;
   /** Collects the bytes and typed arrays of the result, for a step with `binary`. */
   readonly tensors?: TensorWriter | undefined;
-  readonly others?: readonly PreparedCall[] | undefined;
+  readonly members?: readonly PreparedCall[] | undefined;
+  /** Set for a map's batch: the length of the list that is its first argument. */
+  readonly mapItems?: number | undefined;
 }
 
 const noValueStore: RequestValues = () =>
   Promise.resolve({ kind: 'Unavailable', message: 'no value store is available to this call' });
 
 /** Whether the call may have references, iterators or a binary result. The messages of all these have this header. */
-export function needsPreparing({ request }: TaskCall): boolean {
-  return request.headers[referenceArgumentsHeader] !== undefined;
+export function needsPreparing({ request, members }: TaskCall): boolean {
+  return members?.some(needsPreparing) ?? request.headers[referenceArgumentsHeader] !== undefined;
 }
 
-/** Fetches the values that the arguments refer to. Throws `ValueUnavailable`. */
+/** The arguments of a call that needs no preparing. */
+export function decodeArguments({ argsText, kwargsText }: TaskCall): CallArguments {
+  return { args: decodeValue(argsText) as unknown[], named: decodeValue(kwargsText) as CallArguments['named'] };
+}
+
+/** Decodes the arguments as they were sent, and fetches the values that they refer to. Throws `ValueUnavailable`. */
 export async function prepareCall(call: TaskCall, host: CallHost): Promise<PreparedCall & { given: CallArguments }> {
+  if (call.members === undefined && needsPreparing(call)) return withValues(call, host);
+  const members = call.members && (await Promise.all(call.members.map((each) => prepareCall(each, host))));
+  return { ...call, members, given: decodeArguments(call) };
+}
+
+async function withValues(call: TaskCall, host: CallHost): Promise<PreparedCall & { given: CallArguments }> {
   const {
     [referenceArgumentsHeader]: marked,
     [streamHeader]: streamedPositions,
@@ -42,6 +55,5 @@ export async function prepareCall(call: TaskCall, host: CallHost): Promise<Prepa
   for (const [name, each] of Object.entries(decodeValue(call.kwargsText) as object))
     named.push([name, await (streamed.has(name) ? reader.streamed(each) : reader.resolve(each))]);
   const decodedArguments = { args: args.flat(), named: Object.fromEntries(named) };
-  const others = call.others && (await Promise.all(call.others.map((each) => prepareCall(each, host))));
-  return { ...call, others, given: decodedArguments, tensors: binary === undefined ? undefined : new TensorWriter() };
+  return { ...call, given: decodedArguments, tensors: binary === undefined ? undefined : new TensorWriter() };
 }

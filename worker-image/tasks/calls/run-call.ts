@@ -1,9 +1,11 @@
 // Executes one call in the thread or process that has the user's code: fetches any large values in its arguments, looks
 // the task up in the registry, and runs it.
+import { batchHeader } from '#core/celery/task-message.ts';
 import { isBatchOutcome, type BatchOutcome, type CallHost, type CallOutcome, type TaskCall } from './call.ts';
 import { needsPreparing, prepareCall, type PreparedCall } from './prepare-call.ts';
 import { toRaisedError } from '../errors/to-celery-exception.ts';
 import { isMap, runMap } from './run-map.ts';
+import { runMapBatch } from './run-map-batch.ts';
 import { runTask } from './run-task.ts';
 import type { Registry } from '../registry.ts';
 
@@ -15,7 +17,8 @@ export function runCall(registry: Registry, call: TaskCall, host: CallHost): Pro
 function runPrepared(registry: Registry, call: PreparedCall, host: CallHost): Promise<CallOutcome> {
   if (isMap(call.request.task)) return runMap(registry, call, host);
   const task = registry.get(call.request.task);
-  return task === undefined ? Promise.resolve({ kind: 'NotRegistered' }) : runTask(task, call, host);
+  if (task === undefined) return Promise.resolve({ kind: 'NotRegistered' });
+  return (call.request.headers[batchHeader] === call.request.task ? runMapBatch : runTask)(task, call, host);
 }
 
 async function runWithValues(registry: Registry, call: TaskCall, host: CallHost): Promise<CallOutcome> {
@@ -31,8 +34,8 @@ async function runWithValues(registry: Registry, call: TaskCall, host: CallHost)
   host.hasValues?.(prepared.given);
   const outcome = await runPrepared(registry, prepared, host);
   if (!isBatchOutcome(outcome)) return withBinary(outcome, prepared);
-  const calls = [prepared, ...(prepared.others ?? [])];
-  const batch: BatchOutcome = { ...outcome, calls: outcome.calls.map((each, at) => withBinary(each, calls[at])) };
+  const calls = outcome.calls.map((each, at) => withBinary(each, prepared.members?.[at]));
+  const batch: BatchOutcome = { ...outcome, calls };
   return batch;
 }
 

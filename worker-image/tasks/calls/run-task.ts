@@ -2,11 +2,9 @@
 // outcome: success, failure, retry, ignore or reject.
 import { nullText, stringifyJson } from '#core/base/json-text.ts';
 import { celeryException, type CeleryException } from '#core/celery/results/exception.ts';
-import { batchHeader } from '#core/celery/task-message.ts';
-import { maySplitHeader } from '#core/pools/out-of-memory.ts';
 import { withJournal } from '../../logs/call-output.ts';
 import { backoffSeconds, defaultMaxRetries, defaultRetryDelaySeconds, shouldAutoRetry } from '../auto-retry.ts';
-import { itemIn, resultsOfBatch, withoutErrors } from './batch-results.ts';
+import { itemIn, resultsOfBatch } from './batch-results.ts';
 import { isError } from '../errors/is-error.ts';
 import type { BatchOutcome, CallHost, CallOutcome, PrintStream, TaskRequest } from './call.ts';
 import { buildContext, runWithOrigin, type TaskContext } from '../context.ts';
@@ -19,14 +17,21 @@ import { toRaisedError } from '../errors/to-celery-exception.ts';
 import type { RegisteredTask } from '../registry.ts';
 import { Reject } from '../reject.ts';
 import { RetryRequest } from '../retry.ts';
-import { isOutOfGpuMemory, runInHalves } from './run-in-halves.ts';
 import type { TaskOptions } from '../task-options.ts';
 import { decodeValue } from '../values/typed-value.ts';
 
-/**
- * Never rejects: every error becomes an outcome, even one that is thrown outside the function's promise while it runs.
- */
+/** Never rejects: every error becomes an outcome. */
 export async function runTask(task: RegisteredTask, call: PreparedCall, host: CallHost): Promise<CallOutcome> {
+  try {
+    const value = await callFunction(task, call, host);
+    return task.options.batchSize === undefined ? successOutcomeOf(value, call) : outcomeOfResults(value, task, call);
+  } catch (error) {
+    return outcomeOfThrown(error, task, call.request);
+  }
+}
+
+/** Resolves to what the function returns. Also rejects with an error that is thrown outside its promise while it runs. */
+export async function callFunction(task: RegisteredTask, call: PreparedCall, host: CallHost): Promise<unknown> {
   const ended = Promise.withResolvers<unknown>();
   let hasEnded = false;
   const takeError = (error: unknown): void => {
@@ -43,82 +48,45 @@ export async function runTask(task: RegisteredTask, call: PreparedCall, host: Ca
     let built: TaskContext | undefined;
     let logging: CallHost | undefined;
     const loggingHost = (): CallHost => (logging ??= withJournal(host, call, () => hasEnded));
-    const context = (): TaskContext => (built ??= buildContext(call.request, loggingHost()));
+    const context = (): TaskContext => (built ??= buildContext(call.request, requestsOfItems(call), loggingHost()));
     const takePrint =
       call.logging === undefined
         ? undefined
         : (text: string, stream?: PrintStream) => loggingHost().print?.(text, stream);
-    const calls = singleCallsOf(task, call);
-    const args = calls === undefined ? argumentsOf(task, call, context) : argumentsOfBatch(task, call, context);
+    const hasSingleCalls = task.options.batchSize !== undefined && call.mapItems === undefined;
+    const args = (hasSingleCalls ? argumentsOfBatch : argumentsOf)(task, call, context);
     // The name of this function marks where the worker's own frames begin in a stack (`user-frames.ts`).
-    const calledByWorker = (given: readonly unknown[]): unknown => Reflect.apply(task.call, task.holder, given);
-    const at = task.options.bind === true ? 1 : 0;
-    const batch = call.request.headers[maySplitHeader] === call.request.task ? args[at] : undefined;
-    const splits = (error: unknown, size: number): boolean => !hasEnded && splitsBatch(error, size, loggingHost());
-    const returned = runWithOrigin({ context, takeError, takePrint }, () =>
-      Array.isArray(batch)
-        ? runInHalves((items) => calledByWorker(args.with(at, items)), batch, splits)
-        : calledByWorker(args),
-    );
+    const calledByWorker = (): unknown => Reflect.apply(task.call, task.holder, args);
+    const returned = runWithOrigin({ context, takeError, takePrint }, calledByWorker);
     Promise.resolve(returned).then(ended.resolve, ended.reject);
-    const value = await ended.promise;
-    if (calls !== undefined) return outcomeOfResults(value, task, calls);
-    return successOutcomeOf(task.options.batchSize === undefined ? value : withoutErrors(value), call);
-  } catch (error) {
-    return call.others === undefined
-      ? outcomeOfThrown(error, task, call.request)
-      : outcomeOfThrownBatch(error, task, call);
+    return await ended.promise;
   } finally {
     hasEnded = true;
   }
 }
 
-/** The calls whose items the function gets as a list. Undefined for a task without `batchSize`, and for a map's batch. */
-function singleCallsOf({ options }: RegisteredTask, call: PreparedCall): readonly PreparedCall[] | undefined {
-  const { headers, task } = call.request;
-  return options.batchSize === undefined || headers[batchHeader] === task ? undefined : [call, ...(call.others ?? [])];
+function requestsOfItems({ request, members, mapItems = 1 }: PreparedCall): readonly TaskRequest[] {
+  return members?.map((each) => each.request) ?? Array.from({ length: mapItems }, () => request);
 }
 
 /** The calls of a batch differ only in their first argument. */
 function argumentsOfBatch(task: RegisteredTask, call: PreparedCall, context: () => TaskContext): readonly unknown[] {
-  const args = argumentsOf(task, call, context);
   const at = task.options.bind === true ? 1 : 0;
-  const others = (call.others ?? []).map((each) => argumentsOf(task, each, context)[at]);
-  return args.with(at, [itemIn(args, at, task.info.name), ...others]);
+  const all = (call.members ?? [call]).map((each) => argumentsOf(task, each, context));
+  const items = all.map((args) => itemIn(args, at, task.info.name));
+  return all[0]?.with(at, items) ?? [];
 }
 
-function outcomeOfResults(returned: unknown, task: RegisteredTask, calls: readonly PreparedCall[]): CallOutcome {
-  const results = resultsOfBatch(returned, calls.length, task.info.name);
-  const outcomes = calls.map((call, at) => {
-    const result = results[at];
-    return isError(result) ? outcomeOfThrown(result, task, call.request) : successOutcomeOf(result, call);
-  });
-  const [lone] = outcomes;
-  return lone !== undefined && calls[0]?.others === undefined ? lone : batchOutcomeOf(outcomes, false);
+function outcomeOfResults(returned: unknown, task: RegisteredTask, call: PreparedCall): CallOutcome {
+  const results = resultsOfBatch(returned, call.members?.length ?? 1, task.info.name);
+  const outcomeOf = (each: PreparedCall, at: number): CallOutcome =>
+    isError(results[at]) ? outcomeOfThrown(results[at], task, each.request) : successOutcomeOf(results[at], each);
+  if (call.members === undefined) return outcomeOf(call, 0);
+  const batch: BatchOutcome = { kind: 'Succeeded', resultText: nullText, calls: call.members.map(outcomeOf) };
+  return batch;
 }
 
-/** A request to run again holds for the whole batch. With no retry left, it is a failure like any other. */
-function outcomeOfThrownBatch(error: unknown, task: RegisteredTask, call: PreparedCall): BatchOutcome {
-  const outcomes = [call, ...(call.others ?? [])].map(({ request }) => outcomeOfThrown(error, task, request));
-  const [first] = outcomes;
-  const isRetry = first?.kind === 'Retried' && call.request.retries < (first.maxRetries ?? Infinity);
-  return batchOutcomeOf(
-    outcomes,
-    !((error instanceof RetryRequest && isRetry) || (error instanceof Reject && error.requeue)),
-  );
-}
-
-function batchOutcomeOf(calls: readonly CallOutcome[], maySplit: boolean): BatchOutcome {
-  return { kind: 'Succeeded', resultText: nullText, calls, maySplit };
-}
-
-function splitsBatch(error: unknown, items: number, host: CallHost): boolean {
-  if (error instanceof RetryRequest || !isOutOfGpuMemory(error) || host.signal().aborted) return false;
-  host.log('warn', 'the batch ran out of GPU memory, and runs again in halves', { items });
-  return true;
-}
-
-function successOutcomeOf(value: unknown, { tensors }: PreparedCall): CallOutcome {
+export function successOutcomeOf(value: unknown, { tensors }: PreparedCall): CallOutcome {
   try {
     return { kind: 'Succeeded', resultText: encodeValue(value, tensors) };
   } catch (error) {
@@ -127,7 +95,7 @@ function successOutcomeOf(value: unknown, { tensors }: PreparedCall): CallOutcom
   }
 }
 
-function outcomeOfThrown(error: unknown, task: RegisteredTask, request: TaskRequest): CallOutcome {
+export function outcomeOfThrown(error: unknown, task: RegisteredTask, request: TaskRequest): CallOutcome {
   if (error instanceof RetryRequest) return retryOutcomeOf(error, task);
   if (error instanceof Ignore) return { kind: 'Ignored' };
   if (!(error instanceof Reject)) return failureOutcomeOf(error, task, request);

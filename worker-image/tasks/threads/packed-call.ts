@@ -32,17 +32,17 @@ export function unpackCalls(packed: PackedCalls): readonly TaskCall[] {
 type CallFields = ReturnType<typeof fieldsOf>;
 
 /** The usual `rootId` and `headers` become null, which is the same for every call. */
-function fieldsOf({ request, argsText, kwargsText, logging, others }: TaskCall) {
+function fieldsOf({ request, argsText, kwargsText, logging, members }: TaskCall) {
   const { id, task, retries, parentId, group, groupIndex, eta, expires } = request;
   const { queue, priority, redelivered, key, hostname } = request;
   const rootId = request.rootId === id ? null : request.rootId;
   const headers = Object.keys(request.headers).length === 0 ? null : request.headers;
-  const packedOthers: PackedCalls | undefined = others && packCalls(others);
+  const packedMembers: PackedCalls | undefined = members && packCalls(members);
   // oxfmt-ignore
   return [
     id, task, retries, rootId, parentId, group, groupIndex, eta, expires,
     queue, priority, redelivered, headers, key, hostname,
-    argsText, kwargsText, logging, packedOthers,
+    argsText, kwargsText, logging, packedMembers,
   ] as const;
 }
 
@@ -68,6 +68,6 @@ function callOf(fields: CallFields): TaskCall {
     argsText: fields[15],
     kwargsText: fields[16],
     logging: fields[17],
-    others: fields[18] && unpackCalls(fields[18]),
+    members: fields[18] && unpackCalls(fields[18]),
   };
 }

@@ -224,7 +224,7 @@ function fieldOf(value: unknown, keys: readonly string[]): unknown {
 }
 
 /** A typed array counts as a list of numbers, as it is in JSON. Bytes do not. */
-function isList(value: unknown): value is ArrayLike<unknown> & Iterable<unknown> {
+export function isList(value: unknown): value is ArrayLike<unknown> & Iterable<unknown> {
   if (Array.isArray(value)) return true;
   const isBytes = value instanceof Uint8Array || value instanceof Uint8ClampedArray || value instanceof DataView;
   return ArrayBuffer.isView(value) && !isBytes;

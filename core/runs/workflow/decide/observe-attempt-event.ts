@@ -31,9 +31,12 @@ export function endsStep(event: AttemptEvent | undefined): boolean {
   return event !== undefined && (event.attempt === 'Stopped' || event.attempt in noResultMessages);
 }
 
-/** Whether the task requeued itself in a stopping pod. Its `timeLimit` must not count while it waits for another. */
-export function wasInterrupted({ attempt, error }: AttemptEvent): boolean {
-  return attempt === 'Requeued' && error === interruptedError;
+/**
+ * Whether the task requeued itself in a stopping pod, or returned to its queue from a failed batch. Its `timeLimit`
+ * must not count while it waits for another worker.
+ */
+export function wasInterrupted({ attempt, error, batch }: AttemptEvent): boolean {
+  return attempt === 'Requeued' && (error === interruptedError || batch?.isSplit === true);
 }
 
 /** Returns the observation for an attempt event, or undefined where the stored result says more. */
