@@ -61,6 +61,8 @@ export class TestWorker {
       next: () => this.#next(),
       begin: (begin: JobBegin) => this.#begin(begin),
       join: (join: JobJoin) => this.#join(join),
+      // A test's tasks have no time limits.
+      restartLimits: () => null,
     };
     this.#worker.start();
   }

@@ -5,6 +5,7 @@ By itself, it gives the function a list of one for each call. The launcher's `ba
 
 from __future__ import annotations
 
+import copy
 import functools
 import inspect
 from typing import Any, Callable, Collection
@@ -30,6 +31,8 @@ class BatchTask(Task):
     batch_wait: float = 0
     # The application's headers that may differ within a batch.
     batch_across: Collection[str] = ()
+    # Whether the class's own `__call__` only enters a context, and so may surround a whole batch.
+    batch_through_call: bool = False
 
     arpeggio_function: Callable[..., Any]
     arpeggio_item_name: str | None
@@ -49,6 +52,7 @@ class BatchTask(Task):
         for name, is_valid, wanted in (
             ('batch_size', isinstance(size, int) and size > 0, 'the largest batch, a whole number above 0'),
             ('batch_wait', isinstance(wait, (int, float)) and wait >= 0, 'a number of seconds, 0 or more'),
+            ('batch_through_call', isinstance(cls.batch_through_call, bool), 'True or False'),
             ('batch_across', isinstance(across, (list, tuple, set, frozenset)), 'a list of header names'),
         ):
             if not is_valid:
@@ -56,6 +60,11 @@ class BatchTask(Task):
                     f'{name} of the task {cls.name} is {getattr(cls, name)!r}: set it to {wanted}'
                 )
         super().on_bound(app)
+
+    @property
+    def batch_requests(self) -> list[Context]:
+        """The request of each item that the function has got, in order."""
+        return list(self.request.get('batch_requests') or [self.request])
 
     def signature_from_request(self, request: Context | None = None, *args: Any, **options: Any) -> Any:
         """The retry of a map's batch is a batch too. Celery 5.2 would keep no header."""
@@ -81,7 +90,9 @@ class BatchTask(Task):
     def arpeggio_run_items(self, items: list[Any], args: Any, kwargs: Any) -> list[Any]:
         """Returns for each item its result or its exception."""
         size = len(items)  # The function may change its list.
-        results = self.arpeggio_function(items, *args, **kwargs)
+        return self.arpeggio_entries_of(self.arpeggio_function(items, *args, **kwargs), size)
+
+    def arpeggio_entries_of(self, results: Any, size: int) -> list[Any]:
         if results is None:
             return [None] * size
         # Iterating over a table gives its columns, and the index of a pandas Series need not start at 0.
@@ -97,9 +108,18 @@ class BatchTask(Task):
 
 
 def _run_call(task: BatchTask, args: Any, kwargs: Any) -> Any:
-    if task.request.get(BATCH_HEADER) == task.name:
+    request = task.request
+    if request.get(BATCH_HEADER) == task.name and args and hasattr(args[0], '__len__'):
+        size = len(args[0])
+        request.batch_requests = [copy.copy(request)] * size
         value = task.arpeggio_function(*args, **kwargs)
-        results = value if isinstance(value, (list, tuple)) else ()
+        # The numbers of an array or a tensor are stored as one value. The operator checks the length.
+        is_numeric = type(value).__module__ in ('numpy', 'torch') and str(getattr(value, 'dtype', '')) != 'object'
+        if not (is_numeric or isinstance(value, (list, tuple))):
+            value = task.arpeggio_entries_of(value, size)
+        results = () if is_numeric else value
+    elif request.get(BATCH_HEADER) == task.name:  # A stream, which has no length.
+        value, results = task.arpeggio_function(*args, **kwargs), ()
     else:
         value = task.arpeggio_outcome_of(args, kwargs)
         results = [value]

@@ -12,9 +12,8 @@ make it report `SignaturesDiffer`. So prefer what Celery offers: signals (`run_w
 Some attributes of individual objects are set elsewhere:
 
 - `Strategy` and `flush` of a task of celery-batches, and `store_result` of its backend (`batching/`)
-- `retry`, `replace`, `add_to_chord` and `update_state` of a `BatchTask` (`batching/shared_runs.py`), and what kombu's
+- the methods of a `BatchTask` that act on the current call (`batching/shared_runs.py`), and what kombu's
   QoS counts once such a task has arrived (`on_redis/intake.py`)
-- `on_accepted` and `on_success` of the request of a map's batch (`batching/overlap.py`)
 - `Context` gets the new property `arpeggio_stop_deadline` (`stop_notice.py`)
 - signals with `async def` receivers, Celery's stacks of requests, and the loop's `create_task` (`coroutines/`)
 - `store_result` of an app's own result store (`results/second_result_store.py`)
@@ -35,6 +34,7 @@ from redis.connection import Connection
 
 from .app_tracer import AROUND_TRACER_OF_APP, build_as_app_does, wrap_once
 from .attempts.stopping import OwnRevocations
+from .batching.calls import defer_postrun, skip_repeated_prerun
 from .connections import silent_redis
 from .connections.changing_servers import ChangingServers
 from .connections.forked_pools import replace_inherited_locks
@@ -216,6 +216,9 @@ class Replacements:
             add_layers,
             build_as_app_does,
         )
+        # These two keep a call of a batch to one of each signal, around all its runs.
+        yield wrap('celery.app.trace:send_prerun(sender)', skip_repeated_prerun)
+        yield wrap('celery.app.trace:send_postrun(sender)', defer_postrun)
         yield rely_on('celery.app.trace:task_has_custom')
         yield rely_on('celery.app.trace:trace_ok_t')
 

@@ -35,6 +35,7 @@ from celery import Celery, Task
 from celery.app.trace import task_has_custom
 
 from .app_tracer import AROUND_TRACER_OF_APP, has_own_tracer, wrap_once
+from .batching.calls import skip_repeated_before_start
 from .batching.shared_runs import SharedRuns
 from .coroutines.receivers import has_async_receivers
 from .coroutines.tasks import await_coroutines_of, patch_for_coroutines
@@ -45,7 +46,7 @@ from .memory.halves import split_if_out_of_memory
 from .replacing import Wrapper, nest, replace_all, wrapping
 from .request_placeholders.around_tasks import call_as_step, call_hook_after_end, call_with_placeholders
 from .settings.pool_type import type_of
-from .user_app.batched_tasks import is_batch_task
+from .user_app.batched_tasks import is_batch_task, own_call_classes
 
 if TYPE_CHECKING:
     from types import TracebackType
@@ -106,8 +107,8 @@ class TaskLayers:
             second_store.copy_if_requested if second_store and second_store.is_copier(task) else None,
             # Follows the calls in a batch of celery-batches. Outside the others, so that their errors fail the calls.
             outcomes.follow_calls if outcomes else None,
-            # Ends a call whose batch has run. Outside the large values, which it no longer needs.
-            shared.return_known_value if shared else None,
+            # Runs the function for a batch, or ends a call with its entry. Outside the large values, which are read.
+            shared.run_or_answer if shared else None,
             # Rebuilds the request and the exception that an errback gets. They are never large values.
             call_as_errback,
             # Replaces references with large values. Innermost, so that only the task's function holds them.
@@ -116,11 +117,15 @@ class TaskLayers:
 
     def around_function(self) -> list[Wrapper | None]:
         """These see an exception before `autoretry_for` sends a retry for it."""
-        return [split_if_out_of_memory]
+        return [functools.partial(split_if_out_of_memory, self._arguments)]
 
     def around_before_start(self) -> list[Wrapper | None]:
-        """The hook may change the successors, so it has the layers that watch them, in the order of `around_call`."""
-        return [self._parts.canvas_steps.call_before_start if self._parts else None, call_with_placeholders]
+        """The hook may change the successors, so it has the layers that watch them, in the order of `around_call`.
+
+        The first layer keeps it from running again for a call of a batch.
+        """
+        steps = self._parts.canvas_steps.call_before_start if self._parts else None
+        return [skip_repeated_before_start, steps, call_with_placeholders]
 
     def around_hooks_after_end(self) -> list[Wrapper | None]:
         """For `HOOKS_AFTER_END`. The step is claimed by then."""
@@ -150,6 +155,8 @@ class TaskLayers:
             self._parts.buffers.adopt_if_batched(task, self._parts)
         if is_batch_task(task):
             task.arpeggio_shared_runs = SharedRuns(task, self._arguments, self._parts)
+            if task.arpeggio_shared_runs.blocking_class:
+                own_call_classes[task.name] = task.arpeggio_shared_runs.blocking_class
         inner = self.around_function()
         if '_orig_run' in vars(task):  # Celery has wrapped the function for `autoretry_for`.
             task._orig_run, inner = _surround(task, task._orig_run, inner), []

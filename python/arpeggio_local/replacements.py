@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from typing import Iterator
 
+from arpeggio_launcher.batching.calls import defer_postrun, skip_repeated_prerun
 from arpeggio_launcher.coroutines.late_writes import drop_if_late, refuse_if_late
 from arpeggio_launcher.coroutines.tasks import replacements_for_asyncio
 from arpeggio_launcher.errbacks import call_with_own_exception
@@ -31,6 +32,8 @@ BACKEND = 'arpeggio_local.result_backend:LocalBackend'
 
 
 def replacements_for_runner(large: LargeResults) -> Iterator[Replacement]:
+    yield wrap('celery.app.trace:send_prerun', skip_repeated_prerun)
+    yield wrap('celery.app.trace:send_postrun', defer_postrun)
     yield wrap(f'{TASK}.retry', refuse_if_late)
     yield wrap(f'{TASK}.signature_from_request', retry_with_values)
     yield wrap('celery.app.task:Context.as_execution_options', retry_without_placeholders)

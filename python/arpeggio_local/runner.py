@@ -23,7 +23,8 @@ from kombu.utils.json import loads
 
 from arpeggio_launcher.attempts.observer import AttemptObserver
 from arpeggio_launcher.batching.batch_keys import batch_key_of
-from arpeggio_launcher.batching.shared_runs import run_calls
+from arpeggio_launcher.batching.running_batch import RunningBatch
+from arpeggio_launcher.consuming.call_state import state_of
 from arpeggio_launcher.coroutines.receivers import await_receivers
 from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.endings.ending import brief
@@ -46,6 +47,8 @@ from .task_attributes import has_own_store, keep_attributes, use_store_of_app
 
 class Runner:
     """`lets_through` lists exceptions that propagate from `run`. Others that escape Celery count as a lost process."""
+
+    uses_semaphore = True
 
     def __init__(self, app: Celery, lets_through: tuple[type[BaseException], ...] = ()) -> None:
         self.is_in_task = False
@@ -73,7 +76,7 @@ class Runner:
             return
         others = self._join_batch(request) if is_batch_task(request.task) and not job.get('runsAlone') else []
         if others:
-            self._execute_batch([request, *others])
+            self._execute_batch([request, *others], job['tag'])
         else:
             self._execute(request, is_revoked=False)
         for each in (request, *others):
@@ -133,8 +136,12 @@ class Runner:
     def _join_batch(self, first: Request) -> list[Request]:
         """Takes the due calls that may share a batch with this one. Nothing waits for `batch_wait`."""
         key, task, tag = batch_key_of(first), first.task, first.arpeggio_job['tag']
-        others = []
-        for job in link.request('due', tag=tag, count=task.batch_size - 1) if key else ():
+        others, may_share = [], key and not task.arpeggio_shared_runs.blocking_class
+        for job in (
+            link.request('due', tag=tag, count=task.batch_size - 1)
+            if key and not task.arpeggio_shared_runs.blocking_class
+            else ()
+        ):
             try:
                 message = self._reader.message_of(job)
                 request = fields_of(message)['task'] == task.name and self._reader.request_of(job, message, task)
@@ -146,22 +153,20 @@ class Runner:
                     others.append(request)
         return others
 
-    def _execute_batch(self, requests: list[Request]) -> None:
-        def on_accepted(*args: Any) -> None:
-            for request in requests:
-                request.on_accepted(*args)
-
-        def on_failure(info: ExceptionInfo) -> None:
-            for request in requests:
-                request.on_failure(info)
-
-        def on_return(ends: list[Any]) -> None:
-            for request, end in zip(requests, ends):
-                request.on_success(end)
-
-        messages = [(each.request_dict, each._payload[2]) for each in requests]
-        job = (requests[0].task.name, requests[0].id, messages, True, False)
-        self.apply_async(run_calls, job, accept_callback=on_accepted, error_callback=on_failure, callback=on_return)
+    def _execute_batch(self, requests: list[Request], tag: str) -> None:
+        """The command keeps the time limits of the job with this tag."""
+        undecided: list[tuple[Request, bool]] = []
+        runs = requests[0].task.arpeggio_shared_runs
+        runs.restart_limits = lambda: link.request('restartLimits', tag=tag)
+        batch = RunningBatch(requests, lambda _, calls: undecided.extend(calls))
+        batch.submit(self, enforces_limits=True, wants_reprs=False)
+        for request, has_run_hooks in undecided:
+            state_of(request).begin_again_alone(has_run_hooks=has_run_hooks)
+            if has_run_hooks:
+                self._execute_batch([request], tag)
+            else:
+                runs.restart_limits()
+                self._execute(request, is_revoked=False)
 
     def _prepare_celery(self) -> None:
         app, values = self._app, LocalValues()
@@ -232,7 +237,7 @@ class Runner:
 
 def _report_end(job: dict[str, Any], request: Request, traceback: str | None = None) -> None:
     end_lines()
-    attempt = getattr(request, 'arpeggio_attempt', None)
+    attempt = state_of(request).attempt
     event = attempt.event if attempt else {'attempt': 'Returned'}
     link.request(
         'end',

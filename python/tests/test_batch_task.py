@@ -1,23 +1,34 @@
+import os
+import pickle
+from contextlib import ExitStack, closing, suppress
+from contextvars import ContextVar
 from copy import deepcopy
+from tempfile import TemporaryDirectory
 from types import SimpleNamespace
 
 import pytest
-from celery import Celery, current_task, uuid
-from celery.app import trace
-from celery.exceptions import Ignore, ImproperlyConfigured, MaxRetriesExceededError
+from celery import Celery, _state, current_task, signals
+from celery.exceptions import Ignore, ImproperlyConfigured, MaxRetriesExceededError, Retry
 
 from arpeggio_celery import BatchTask
 from arpeggio_launcher.app_reports.app_description import describe
+from arpeggio_launcher.batching import batch_job
 from arpeggio_launcher.batching.batch_keys import batch_key_of
-from arpeggio_launcher.batching.shared_runs import Call
+from arpeggio_launcher.batching.calls import defer_postrun, skip_repeated_prerun
+from arpeggio_launcher.batching.journal import Journal
 from arpeggio_launcher.large_values.arguments import LargeArguments
+from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.shared_with_operator import BATCH_HEADER, GIVEN_VALUES_HEADER, ON_LOST_HEADER
 from arpeggio_launcher.task_layers import TaskLayers
+from arpeggio_launcher.user_app.batched_tasks import own_call_classes
 from arpeggio_launcher.user_app.sample_call import sample_call_of
+
+OPEN = 'open'
 
 
 def task_of(function, **options):
     app = Celery('batches', broker='memory://', backend='cache+memory://', set_as_current=False)
+    app.backend.client.cache.clear()
     function.__name__ = 'model'  # Celery makes no task of a lambda.
     options = {'base': BatchTask, 'batch_size': 64, **options}
     return app.task(name='model', shared=False, lazy=False, **options)(function)
@@ -36,8 +47,8 @@ def resolved(value):
     return value[0] if isinstance(value, tuple) else value
 
 
-def run_batch(function, items, further=(), **options):
-    """Returns the result or the error's name of each call, and the lists that the function got."""
+def run_batch(function, items, further=(), limit=None, on_journal=lambda _: None, **options):
+    """Returns the result or the error's name of each call (OPEN if it is undecided), and the function's lists."""
     seen = []
 
     def model(items, *further):
@@ -45,35 +56,169 @@ def run_batch(function, items, further=(), **options):
         return function(items, *further)
 
     task = task_of(model, **options)
-    TaskLayers(FakeStore(None, None), None).apply_around_run(task, task.app)
-    tracer = trace.build_tracer('model', task, app=task.app)
-    calls = [Call({'id': uuid(), 'args': [each, *deepcopy(further)], 'kwargs': {}}, None) for each in items]
-    for call in calls:
-        if isinstance(call.args[0], tuple):
-            call.fields[GIVEN_VALUES_HEADER] = ['mark']
-    ends = {}
+    TaskLayers(FakeStore(None, None), None).apply_to(task, task.app)
+    messages = [({'id': f'id-{at}', 'args': [x, *deepcopy(further)], 'kwargs': {}}, None) for at, x in enumerate(items)]
+    for fields, _ in messages:
+        fields.update({'tenant': 'a', 'arpeggio_key': fields['id'], 'root_id': 'root', 'retries': 0})
+        if isinstance(fields['args'][0], tuple):
+            fields[GIVEN_VALUES_HEADER] = ['mark']
+    signals_of_pool = [
+        wrap('celery.app.trace:send_prerun', skip_repeated_prerun),
+        wrap('celery.app.trace:send_postrun', defer_postrun),
+    ]
+    with ExitStack() as undo:
+        undo.callback(replace_all(signals_of_pool))
+        undo.callback(_state._set_current_app, _state._tls.current_app)
+        task.app.set_current()
+        path = os.path.join(undo.enter_context(TemporaryDirectory()), 'journal')
+        journal = undo.enter_context(closing(Journal(path)))
+        on_journal(journal)
+        batch_job.run_batch('model', '', batch_job.Order(messages, False, path, limit, False, False))
+        journal.read()
+    ends = {index: end for each in journal.ends for index, end, *_ in pickle.loads(each)}
 
-    def trace_call(_name, task_id, fields, body, *_):
-        ends[task_id] = tracer(task_id, body[0], body[1], fields)
-        return ends[task_id]
+    def outcome_of(at):
+        if at not in ends:
+            return OPEN
+        result = task.backend.get_result(f'id-{at}')
+        return type(result).__name__ if ends[at][0] else result
 
-    task.arpeggio_shared_runs.run(calls, trace_call, wants_reprs=False)
-    outcomes = [ends[call.fields['id']] for call in calls]
-    return [type(end.info.retval).__name__ if end.info else end.retval for end in outcomes], seen
-
-
-def test_in_an_outage_the_splitting_stops_after_three_single_calls():
-    def down(items):
-        raise ConnectionError('refused')
-
-    results, seen = run_batch(down, range(64))
-    assert results == ['ConnectionError'] * 64
-    assert [each for each in seen if len(each) == 1] == [[0], [32], [16]]
+    return list(map(outcome_of, range(len(messages)))), seen
 
 
-def test_bad_calls_in_a_row_are_not_taken_for_an_outage():
-    results, _ = run_batch(lambda items: [1 // each for each in items], [0] * 8 + [1] * 24)
-    assert results == ['ZeroDivisionError'] * 8 + [1] * 24
+@pytest.fixture
+def events():
+    """Lists each `task_prerun` and `task_postrun` with its task id."""
+    listed = []
+
+    def note(signal, task_id, **_):
+        listed.append((signal.name, task_id))
+
+    for signal in (signals.task_prerun, signals.task_postrun):
+        signal.connect(note)
+    yield listed
+    for signal in (signals.task_prerun, signals.task_postrun):
+        signal.disconnect(note)
+
+
+def dividing(items):
+    return [1 // each for each in items]
+
+
+def test_if_all_calls_fail_each_fails_in_its_own_run_after_a_quarter_as_many_shared_runs():
+    results, seen = run_batch(dividing, [0] * 64)
+    assert results == ['ZeroDivisionError'] * 64
+    assert [sum(len(each) == 1 for each in seen), len(seen)] == [64, 80]
+
+
+@pytest.mark.parametrize('at', [0, 21, 63])
+def test_one_bad_item_among_64_takes_13_runs(at):
+    results, seen = run_batch(dividing, [int(each != at) for each in range(64)])
+    assert (results.count(1), results[at], len(seen)) == (63, 'ZeroDivisionError', 13)
+
+
+def test_equal_bad_items_fail_no_good_call():
+    items = [int(at not in (0, 4, 8)) for at in range(16)]
+    assert run_batch(dividing, items)[0] == [each or 'ZeroDivisionError' for each in items]
+
+
+def test_each_call_gets_one_pair_of_signals_around_all_its_runs_and_each_run_its_own(events):
+    run_batch(lambda items: events.append(items) or dividing(items), [1, 0])
+    pre, post = ('task_prerun', None), ('task_postrun', None)
+    assert events == [
+        *[('task_prerun', 'id-0'), ('task_prerun', 'id-1')],
+        *[pre, [1, 0], post],
+        *[pre, [1], post, ('task_postrun', 'id-0')],
+        *[pre, [0], post, ('task_postrun', 'id-1')],
+    ]
+
+
+def test_a_call_that_before_start_refuses_is_left_out_and_the_hook_runs_once_for_each_call():
+    asked = []
+
+    class Checking(BatchTask):
+        def before_start(self, task_id, args, kwargs):
+            asked.append(task_id)
+            if args[0] == 7:
+                raise PermissionError
+
+    results, seen = run_batch(dividing, [1, 7, 0], base=Checking)
+    assert (results, seen[0]) == ([1, 'PermissionError', 'ZeroDivisionError'], [1, 0])
+    assert asked == ['id-0', 'id-1', 'id-2']
+
+
+def test_the_hooks_of_a_call_keep_its_context_variables_and_the_attributes_of_its_request():
+    owner, seen = ContextVar('owner'), []
+
+    class Remembering(BatchTask):
+        def before_start(self, task_id, args, kwargs):
+            owner.set(task_id)
+            self.request.user = args[0]
+
+        def on_success(self, *_):
+            seen.append((owner.get(), self.request.user))
+
+    results, _ = run_batch(lambda _: [each.user for each in current_task.batch_requests], [5, 6], base=Remembering)
+    assert (results, seen) == ([5, 6], [('id-0', 5), ('id-1', 6)])
+
+
+def test_calls_whose_hook_gives_them_different_arguments_share_no_run():
+    class Scaling(BatchTask):
+        def before_start(self, task_id, args, kwargs):
+            args.append(args[0] % 2)
+
+    results, seen = run_batch(lambda items, odd: [odd] * len(items), [1, 2, 3], base=Scaling)
+    assert (results, seen) == ([1, 0, 1], [[1, 3], [2]])
+
+
+def test_a_shared_run_has_only_the_fields_that_its_calls_share_and_the_request_of_each_item():
+    def describing(items):
+        request = current_task.request
+        shared = [request.id, request.root_id, request.get('arpeggio_key'), request.get('tenant'), request.retries]
+        return [[*shared, each.id] for each in current_task.batch_requests]
+
+    assert run_batch(describing, [1, 2])[0] == [[None, None, None, 'a', 0, f'id-{at}'] for at in (0, 1)]
+    assert run_batch(describing, [1])[0] == [['id-0', 'root', 'id-0', 'a', 0, 'id-0']]
+
+
+def test_a_shared_run_that_returns_after_its_time_limit_decides_nothing(monkeypatch):
+    clock = [1.0]
+    monkeypatch.setattr(batch_job, 'time', SimpleNamespace(monotonic=lambda: clock[0]))
+
+    def slow(items):
+        clock[0] += 0.6 * len(items)
+        return dividing(items)
+
+    assert run_batch(slow, [1, 1], limit=1) == ([OPEN, OPEN], [[1, 1]])
+    assert run_batch(slow, [1, 0], limit=1.5)[0] == [1, 'ZeroDivisionError']
+
+
+def test_a_terminate_voids_the_shared_run_of_its_call_and_only_removes_a_call_that_waits():
+    journals = []
+
+    def terminating_last(items):
+        if len(items) == size:
+            journals[-1].add('terminate', 3)
+        return dividing(items)
+
+    size = 4
+    assert run_batch(terminating_last, [1, 1, 1, 1], on_journal=journals.append)[0] == [OPEN] * 4
+    size = 2
+    assert run_batch(terminating_last, [1, 1, 0, 1], on_journal=journals.append)[0] == [1, 1, 'ZeroDivisionError', OPEN]
+
+
+def test_a_retry_reaches_only_the_call_that_asks_for_it_alone_even_if_the_function_catches_it():
+    sent = []
+
+    def retrying(items):
+        if not all(items):
+            with suppress(Retry):
+                current_task.retry(exc=KeyError())
+            return ['caught'] * len(items)
+        return items
+
+    results, _ = run_batch(retrying, [1, 0, 2], apply_async=lambda _task, args, *_, **__: sent.append(list(args)))
+    assert (results, sent) == ([1, 'caught', 2], [[0]])
 
 
 def test_a_list_of_another_length_is_never_matched_to_the_calls():
@@ -151,33 +296,35 @@ def test_no_call_gets_a_column_of_a_table_as_its_result():
     assert run_batch(Table, [1, 2])[0] == ['BatchMismatch'] * 2
 
 
-def test_an_item_that_the_apps_own_call_converts_shares_no_list_with_unconverted_ones():
-    class Converting(BatchTask):
-        def __call__(self, item):
-            return self.run(str(item))
+class InContext(BatchTask):
+    entered = 0
 
-    assert run_batch(lambda items: items, [1, 2], base=Converting) == (['1', '2'], [['1'], ['2']])
-
-
-class Wrapping(BatchTask):
-    def __call__(self, item):
-        return self.run(item if isinstance(item, list) else [item])
+    def __call__(self, *args, **kwargs):
+        InContext.entered += 1
+        try:
+            return self.run(*args, **kwargs)
+        finally:
+            InContext.entered -= 1
 
 
-def test_the_apps_own_call_converts_each_item_also_if_the_first_is_a_large_value():
-    assert run_batch(lambda items: items, [(1,), 2, (3,)], base=Wrapping) == ([[1], [2], [3]], [[[1]], [[2]], [[3]]])
+def test_a_class_with_its_own_call_is_named_as_the_reason_for_single_calls():
+    task = task_of(lambda items: items, base=InContext)
+    TaskLayers(FakeStore(None, None), None).apply_to(task, task.app)
+    assert own_call_classes.pop('model') == 'InContext'
 
 
-def test_the_apps_own_call_converts_an_item_also_if_it_leaves_the_first_as_it_is():
-    assert run_batch(lambda items: items, [[1], 2, [3]], base=Wrapping)[0] == [[1], [2], [3]]
+def test_with_batch_through_call_the_classs_own_call_surrounds_each_run():
+    def within(items):
+        return [InContext.entered // each for each in items]
+
+    results, seen = run_batch(within, [1, (1,), 0, 1], base=InContext, batch_through_call=True)
+    assert (results, seen[:2]) == ([1, 1, 'ZeroDivisionError', 1], [[1, 1, 0, 1], [1, 1]])
 
 
-def test_large_values_share_a_batch_if_the_apps_own_call_leaves_them_as_they_are():
-    class Passing(BatchTask):
-        def __call__(self, item):
-            return self.run(item)
-
-    assert run_batch(lambda items: items, [(1,), 2, (3,)], base=Passing) == ([1, 2, 3], [[1, 2, 3]])
+def test_a_function_that_returns_nothing_gives_each_item_of_a_map_none():
+    task = task_of(lambda _: None)
+    task.push_request({BATCH_HEADER: 'model'})
+    assert task.run([1, 2]) == [None, None]
 
 
 def test_the_batch_of_a_map_is_passed_whole_and_fails_with_the_error_of_an_item():

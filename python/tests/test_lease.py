@@ -6,6 +6,7 @@ import pytest
 from celery.worker import state
 
 from arpeggio_launcher.consuming.batch_load import BatchLoad
+from arpeggio_launcher.consuming.call_state import state_of
 from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.endings.ending import Ending
 from arpeggio_launcher.liveness.lease import Lease
@@ -20,6 +21,7 @@ def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stoppe
     conclusion = Conclusion(Mock(), Mock(), Mock(), Mock(), work)
     ending = Ending('Stopped', {}, is_early=True)
     request = Mock(acknowledged=acknowledged, arpeggio_ending=ending, delivery_info={}, request_dict={})
+    state_of(request).runs_code = True
 
     def reported():
         report = json.loads(lease._report())
@@ -33,8 +35,10 @@ def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stoppe
 
 
 def test_a_worker_reports_a_batch_of_single_calls_as_one_running_task_and_the_time_that_they_share(monkeypatch):
-    batch = {'arpeggio_batch_key': 'key', 'arpeggio_batch_size': 4, 'arpeggio_ending': None, 'request_dict': {}}
-    requests = [Mock(**batch, arpeggio_batch_index=index, time_start=98.0) for index in range(4)]
+    requests = [Mock(arpeggio_ending=None, request_dict={}, time_start=98.0) for _ in range(4)]
+    for index, request in enumerate(requests):
+        state_of(request).batch_key = 'key'
+        state_of(request).join_batch(index, 4)
     monkeypatch.setattr(time, 'time', lambda: 100.0)
     monkeypatch.setattr(state, 'active_requests', set(requests))
     work = WorkDone()
@@ -52,7 +56,9 @@ def test_a_worker_reports_a_batch_size_only_while_it_gets_batched_calls(monkeypa
     task = Mock(batch_size=8)
     task.name = 'model'
     for key, sizes in (('key', {'model': 8}), (None, None), ('key', {'model': 8})):
-        load.see(Mock(arpeggio_batch_key=key, task=task))
+        request = Mock(task=task)
+        state_of(request).batch_key = key
+        load.see(request)
         assert json.loads(lease._report()).get('batchSizes') == sizes
 
 

@@ -270,3 +270,14 @@ def test_a_batch_is_split_if_the_tasks_class_puts_an_argument_in_front():
         return [labels[batch[0]]] if len(batch) == 1 else allocate_and_fail(OUT_OF_MEMORY)
 
     assert traced(embed, [1, 0], fields={MAY_SPLIT_HEADER: 'embed'}, base=WithLabels).retval == ['dog', 'cat']
+
+
+def test_each_half_gets_the_arguments_as_they_were_sent_and_may_return_nothing():
+    seen = []
+
+    def embed(rows):
+        seen.append([row.pop() for row in rows])
+        return None if len(rows) == 1 else allocate_and_fail(OUT_OF_MEMORY)
+
+    assert traced(embed, [[0, 1], [0, 2]], fields={MAY_SPLIT_HEADER: 'embed'}).retval == [None, None]
+    assert seen == [[1, 2], [1], [2]]

@@ -1,4 +1,6 @@
+import gc
 import os
+import weakref
 from types import SimpleNamespace
 from unittest.mock import MagicMock, Mock
 
@@ -7,6 +9,7 @@ from celery import Celery
 from celery.worker import state
 
 from arpeggio_launcher.batching.overlap import Overlap
+from arpeggio_launcher.consuming.call_state import state_of
 from arpeggio_launcher.large_values.memory_files import OUTPUT
 from arpeggio_launcher.shared_with_operator import BATCH_HEADER, ON_LOST_HEADER
 
@@ -15,11 +18,13 @@ class Batch:
     def __init__(self, task, headers):
         self.task, self.request_dict, self.delivery_info = task, {BATCH_HEADER: task.name, **headers}, {}
 
-    def on_accepted(self):
-        pass
+    arpeggio_has_ended = False
 
-    def on_success(self, _outcome):
-        pass
+    def on_accepted(self):
+        state_of(self).overlap.on_start(self)
+
+    def on_success(self, outcome):
+        state_of(self).overlap.defers_end(self, outcome)
 
 
 @pytest.fixture
@@ -38,7 +43,7 @@ def worker():
     def start(**headers):
         batch = Batch(infer, headers)
         state.reserved_requests.add(batch)
-        overlap.watch_batch(Mock(), celery_worker, batch)
+        overlap.watch_batch(lambda *_: None, celery_worker, batch)
         batch.on_accepted()
         return batch
 
@@ -64,3 +69,16 @@ def test_the_file_of_a_batch_that_never_returns_is_freed_without_a_further_batch
 
 def test_a_batch_that_must_not_run_twice_stores_its_result_before_another_can_kill_the_pod(worker):
     assert OUTPUT not in worker.start(**{ON_LOST_HEADER: 'Fail'}).delivery_info
+
+
+def test_an_ended_batch_is_freed_without_the_cycle_collector(worker):
+    gc.disable()
+    try:
+        batch = worker.start()
+        batch.on_success((0, None, 0.05))
+        state.reserved_requests.remove(batch)
+        worker.pass_time()
+        batch = weakref.ref(batch)
+        assert batch() is None
+    finally:
+        gc.enable()

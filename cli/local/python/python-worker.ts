@@ -45,11 +45,6 @@ interface InFlightJob {
   readonly deferred: Job[];
 }
 
-/** The time limit of a batch ends all its jobs. */
-function fateOf({ fate, first }: InFlightJob): ExitCause | undefined {
-  return fate ?? (first?.fate?.how === 'TimedOut' ? first.fate : undefined);
-}
-
 /** Dispatches due messages to Python processes. */
 export class PythonWorker {
   readonly waiting: DelayedPythonJobs;
@@ -58,6 +53,7 @@ export class PythonWorker {
     begin: (begin: JobBegin) => this.#begin(begin),
     due: (request: { readonly tag: string; readonly count: number }) => this.#dueBeside(request),
     join: (join: JobJoin) => this.#join(join),
+    restartLimits: (request: { readonly tag: string }) => this.#restartTimeLimits(this.#inFlightJobOf(request)),
     end: (end: JobEnd) => this.#end(end),
   };
   readonly #options: PythonWorkerOptions;
@@ -127,8 +123,8 @@ export class PythonWorker {
     for (const inFlight of lost) {
       inFlight.isGone = true;
       for (const stop of inFlight.timers) stop();
-      const fate = fateOf(inFlight);
-      if (fate === undefined && lost.length > 1) {
+      const { fate } = inFlight;
+      if (fate?.how !== 'Terminated' && lost.length > 1) {
         // As in a pool, the calls of a batch run again one by one, so that only the guilty one fails.
         this.#inFlight.delete(inFlight.job.tag);
         this.#due.push({ ...inFlight.job, runsAlone: true }, ...inFlight.deferred);
@@ -229,7 +225,7 @@ export class PythonWorker {
 
   #startTimeLimits(inFlight: InFlightJob, { softSeconds, hardSeconds: seconds }: JobBegin): void {
     const { clock, processes } = this.#options;
-    inFlight.beganAtMs = clock.nowMs();
+    inFlight.beganAtMs ??= clock.nowMs();
     if (processes === undefined) return;
     if (softSeconds !== null && softSeconds > 0)
       inFlight.timers.push(clock.after(softSeconds * 1_000, () => processes.raiseSoftTimeLimit(inFlight.pid)));
@@ -237,6 +233,12 @@ export class PythonWorker {
       inFlight.timers.push(
         clock.after(seconds * 1_000, () => this.#stopJob(inFlight, { how: 'TimedOut', seconds }, hardTimeLimitGraceMs)),
       );
+  }
+
+  /** Each stage of a batch has the whole time limits. */
+  #restartTimeLimits(inFlight: InFlightJob): void {
+    for (const stop of inFlight.timers.splice(0)) stop();
+    if (inFlight.begin !== undefined) this.#startTimeLimits(inFlight, inFlight.begin);
   }
 
   #stopJob(inFlight: InFlightJob, fate: ExitCause, graceMs: number): void {

@@ -35,6 +35,14 @@ export const resultFamilies: readonly KeyFamily[] = [
     lingerSeconds: 7 * days,
   },
   {
+    keys: ['arp:undecided:<id>'],
+    holds: 'That a call runs alone, because its batch has ended without an outcome for it',
+    owner: 'a task',
+    lifetime: 'until the call starts, and at most 1 day',
+    cap: 'none',
+    lingerSeconds: days,
+  },
+  {
     keys: ['arp:requeued:<id>'],
     holds: 'How many times a task has requeued itself',
     owner: 'a task',

@@ -24,6 +24,7 @@ from ..attempts.stopping import Withdrawals
 from ..batching.batcher import Batcher
 from ..batching.buffers import Buffers
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.call_state import state_of
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.intake import Intake
 from ..consuming.running_tasks import is_batched
@@ -101,7 +102,7 @@ class Admission:
 
     def _may_run(self, worker: WorkController, request: Request) -> bool:
         headers, isolation = request.message.headers or {}, self.isolation
-        if hasattr(request, 'arpeggio_is_ahead'):  # See `batching/overlap.py`.
+        if state_of(request).is_ahead:  # See `batching/overlap.py`.
             self.in_flight.mark_begun(self.intake.tag_of(request))
         if self.ended_steps.includes(request):
             self._drop(request)

@@ -12,6 +12,7 @@ from celery.worker.request import Request
 from kombu.message import Message
 
 from ..cluster_clock import cluster_clock
+from ..consuming.call_state import state_of
 from ..consuming.message_origin import origin_of
 from ..dead_letters.unknown_task import unknown_task_in
 from ..endings.ending import Ending
@@ -27,8 +28,6 @@ if TYPE_CHECKING:
 
 
 class AttemptObserver:
-    """A request has the attribute `arpeggio_attempt` from its start on."""
-
     def __init__(self, record: Record, intake: Intake, node_name: str) -> None:
         self._record = record
         self._intake = intake
@@ -98,7 +97,8 @@ class AttemptObserver:
         return event
 
     def _attempt_of(self, request: Request) -> Attempt:
-        if not hasattr(request, 'arpeggio_attempt'):
+        call = state_of(request)
+        if call.attempt is None:
             event = self._first_event(request.id, request.name, self._intake.queue_of(request), request.request_dict)
             if request.eta:
                 event['dueAtMs'] = int(request.eta.timestamp() * 1000)
@@ -108,9 +108,8 @@ class AttemptObserver:
             step, replaced_step = step_id_of(request.id, request.request_dict), replaced_step_of(request)
             if not (step or replaced_step):  # The operator knows the canvas of a run.
                 add_canvas_links(event, request.request_dict, request._payload[2], not request.task.acks_late)
-            request.arpeggio_attempt = Attempt(event, step, replaced_step)
-        attempt: Attempt = request.arpeggio_attempt
-        return attempt
+            call.attempt = Attempt(event, step, replaced_step)
+        return call.attempt
 
 
 def _embed_in(message: Message) -> Any:

@@ -26,6 +26,8 @@ def batch_key_of(request: Request) -> Hashable:
     names = fields.keys() - CELERY_FIELDS
     if not names.isdisjoint(RUNS_ALONE) or fields.get(shared.BATCH_HEADER) == task.name:
         return None
+    if request.delivery_info.get('redelivered') and task.app.conf.worker_deduplicate_successful_tasks:
+        return None  # Only Celery's tracer knows whether it may run.
     try:
         _, args, kwargs = task.arpeggio_split(request.args, request.kwargs)
         across = tuple(task.batch_across)

@@ -14,16 +14,15 @@ from celery.utils.saferepr import saferepr
 from kombu.exceptions import EncodeError
 
 from ..connections.redis_errors import REDIS_ERRORS
-from ..coroutines.detection import own_calls_of
 from ..results.one_trip_results import MAX_BYTES, encode_result, stores_as_celery_does
 from ..step_ids import is_step_id
 from .batch_keys import CELERY_FIELDS
 
 if TYPE_CHECKING:
     from ..worker_parts import WorkerParts
-    from .shared_runs import Call
+    from .calls import Call
 
-HOOKS = ('before_start', 'on_success', 'after_return')
+HOOKS = ('on_success', 'after_return')
 # Redis serves nobody else while a script runs.
 MAX_TRIP_BYTES = 1 << 20
 STORE_ALL_IF_FREE = """
@@ -46,14 +45,15 @@ class BatchResults:
             return
         for call in plain if task.ignore_result else self._write(task.backend, plain):
             call.end = 0, saferepr(call.value, task.resultrepr_maxsize) if wants_reprs else None, seconds
-            self._parts.final_hooks.note_traced(call.fields, call.end)
+            if signals.task_postrun.receivers:
+                call.postrun = {'retval': call.value, 'state': states.SUCCESS}
         ids = ', '.join(call.fields['id'] for call in plain if call.end)
         if ids:
             trace.logger.info('Task %s[%s] succeeded in %ss, in one batch', task.name, ids, seconds)
 
     def _may_skip_tracer(self, task: Task, task_id: str) -> bool:
         parts = self._parts
-        is_watched = own_calls_of(task) or any(trace.task_has_custom(task, name) for name in HOOKS)
+        is_watched = any(trace.task_has_custom(task, name) for name in HOOKS)
         if is_watched or signals.task_success.receivers or parts.pod.options.get('resultsWithoutBackend') == 'Discard':
             return False
         return parts.one_trip.can_store(task.backend, task_id) and stores_as_celery_does(task.backend)
@@ -63,7 +63,7 @@ class BatchResults:
         size, stored = 0, []
         for call in calls:
             try:
-                _, key, text = encode_result(backend, call.fields['id'], call.value, states.SUCCESS, None, call.context)
+                _, key, text = encode_result(backend, call.fields['id'], call.value, states.SUCCESS, None, call.request)
             except EncodeError:
                 continue
             if len(text) <= MAX_BYTES:
@@ -81,14 +81,12 @@ class BatchResults:
 
 
 def _is_plain(task: Task, call: Call) -> bool:
-    fields, embed = call.fields, call.embed
+    fields, request = call.fields, call.request
     # Releases of Celery differ in whether the message or the task decides.
-    is_ignoring_clear = fields.get('ignore_result') in (None, bool(task.ignore_result))
+    is_ignoring_clear = vars(request).get('ignore_result') in (None, bool(task.ignore_result))
     return (
         is_ignoring_clear
-        and not (
-            isinstance(call.value, Exception) or embed.get('callbacks') or embed.get('chain') or embed.get('chord')
-        )
+        and not (isinstance(call.value, Exception) or request.callbacks or request.chain or request.chord)
         and isinstance(fields['id'], str)
         and not is_step_id(fields['id'])
         and not any('arpeggio' in name for name in fields.keys() - CELERY_FIELDS)

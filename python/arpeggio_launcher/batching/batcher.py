@@ -1,33 +1,32 @@
 """Collects the admitted calls of `BatchTask`s in the worker's main process, and gives each free slot a batch of them.
 
-Each call stays a request of its own, which the pool's callbacks reach through `RunningBatch`. A batch of one runs as
-any other task does. `consuming/batch_load.py` says how many calls the worker may hold.
+Each call stays a request of its own, which `running_batch.py` concludes. A batch of one runs as any other task does.
+`consuming/batch_load.py` says how many calls the worker may fetch, and those that cannot start soon are requeued here.
 """
 
 from __future__ import annotations
 
+import contextlib
 import threading
 import time
-import traceback
-import weakref
 from typing import TYPE_CHECKING, Any, Callable, Hashable
 
-from celery.exceptions import Reject, TaskRevokedError, TimeLimitExceeded, WorkerLostError
+from celery.exceptions import Reject, TaskRevokedError
 from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 from celery.worker.worker import WorkController
 
-from ..consuming.batch_load import batch_load
+from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.batch_load import SOON_SECONDS, batch_load
+from ..consuming.call_state import state_of
 from ..consuming.intake import is_shutting_down
 from ..consuming.running_tasks import unsettled_requests
-from ..endings.ending import Ending, error_in
-from ..endings.watched_request import conclude_if_ended
-from ..pod_status import log
+from ..endings.ending import Ending
 from ..user_app.batched_tasks import is_batch_task
 from .batch_keys import batch_key_of
 from .outcomes import info_of
-from .shared_runs import run_calls
+from .running_batch import RunningBatch
 
 if TYPE_CHECKING:
     from ..worker_parts import WorkerParts
@@ -35,7 +34,10 @@ if TYPE_CHECKING:
 # How long a free slot may wait for calls that are in their queue already.
 FILL_SECONDS = 0.05
 MIN_POLL_SECONDS, MAX_POLL_SECONDS = 0.001, 0.1
-LOST = 'the process of its batch has ended'
+UNDECIDED = 'its batch has ended without an outcome for it'
+# Tells any worker that a call runs alone, and whether its first hooks have run. The id and its `retries` follow.
+UNDECIDED_KEY = 'arp:undecided:'
+UNDECIDED_SECONDS = 86_400
 
 
 class Batcher:
@@ -46,69 +48,90 @@ class Batcher:
         self._worker: WorkController = None
         self._waiting: dict[Hashable, list[Request]] = {}
         self._running: set[RunningBatch] = set()
-        self._awaits_slot = False
+        # By task, the size of a batch that has timed out, and those of its calls that are to run alone here.
+        self._trials: dict[str, tuple[int, list[Request]]] = {}
+        self._awaits_slot = self._is_ticking = False
         # By the monotonic clock, when `_start_due` runs next.
         self._check_at = float('inf')
-        self._ended_at = 0.0
+        self._started_at = self._ended_at = 0.0
+        # How long the latest batch was the next to start.
+        self._turn_seconds = 0.0
         # A pool of threads ends a batch outside Celery's loop.
         self._lock = threading.RLock()
 
     def takes(self, request: Request) -> bool:
-        if not hasattr(request, 'arpeggio_batch_key'):
-            request.arpeggio_batch_key = batch_key_of(request) if is_batch_task(request.task) else None
+        call, task = state_of(request), request.task
+        if not call.has_batch_key:
+            may_share = is_batch_task(task) and not task.arpeggio_shared_runs.blocking_class
+            call.has_batch_key, call.batch_key = True, batch_key_of(request) if may_share else None
             batch_load.see(request)
-        return request.arpeggio_batch_key is not None
+        return call.batch_key is not None
 
     def add(self, worker: WorkController, request: Request) -> None:
         self._worker = worker
         self._parts.intake.expect_batches(request)
-        self._enqueue(request, request.arpeggio_batch_key)
+        state_of(request).waits_since = time.monotonic()
+        self._enqueue(request, state_of(request).batch_key)
 
     def _enqueue(self, request: Request, key: Hashable) -> None:
-        request.arpeggio_waits_since = time.monotonic()
         with self._lock:
             batch_load.add(request)
             self._waiting.setdefault(key, []).append(request)
         self._check_after(0)
+        if not self._is_ticking:
+            self._is_ticking = True
+            self._worker.consumer.timer.call_after(MAX_POLL_SECONDS, self._tick)
 
     def execute_using_pool(self, pool: Any) -> None:
         """Celery calls this with a free slot, and frees it again for TaskRevokedError."""
         self._awaits_slot = False
         self._check_after(0)
-        requests = [each for each in self._take() if not each.revoked()]
+        requests = self._without_undecided([each for each in self._take() if not each.revoked()])
         if not requests:
             raise TaskRevokedError()
-        if len(requests) == 1:
-            requests[0].execute_using_pool(pool)
+        parts, first, now, batch = self._parts, requests[0], time.monotonic(), None
+        if len(requests) > 1 or state_of(first).has_run_hooks:
+            with contextlib.suppress(OSError):
+                batch = RunningBatch(requests, self._on_end)
+        while not batch and len(requests) > 1:  # The disk is full.
+            self._enqueue(requests[-1], key=requests.pop())
+        for request in () if state_of(first).is_undecided else requests:
+            seconds = now - state_of(request).waits_since
+            parts.attempts.on_batch(request, len(requests), seconds, batch_load.reduced.get(first.task.name))
+        if not batch:
+            first.execute_using_pool(pool)
             return
-        batch = RunningBatch(requests, self)
-        with self._lock:
-            self._running.add(batch)
-            batch_load.start(requests)
+        self._running.add(batch)
         events = self._worker.consumer.event_dispatcher
-        batch.submit(pool, wants_reprs=bool(events and events.enabled and 'task' in (events.groups or {'task'})))
+        wants_reprs = bool(events and events.enabled and 'task' in (events.groups or {'task'}))
+        enforces = parts.pod.pool_type in ('prefork', 'gevent') or getattr(first.task, 'arpeggio_is_coroutine', False)
+        batch.submit(pool, enforces_limits=enforces, wants_reprs=wants_reprs)
 
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         """The messages return to their queues when the connection ends, and Celery drops its timers and queued jobs."""
         with self._lock:
-            waiting, self._waiting = self._waiting, {}
+            waiting, self._waiting, self._trials = self._waiting, {}, {}
             for requests in waiting.values():
                 batch_load.remove(requests)
                 for request in requests:
-                    self._abandon(request)
+                    state.task_ready(request)
+                    self._parts.intake.abandon(request)
         closed = on_close(consumer)
-        self._awaits_slot, self._check_at = False, float('inf')
+        self._awaits_slot, self._is_ticking, self._check_at = False, False, float('inf')
         for batch in list(self._running):
-            if not any(each in state.reserved_requests for each in batch.requests):
-                self.on_end(batch)
+            if not any(each.time_start or each in state.reserved_requests for each in batch.requests):
+                self._running.discard(batch)
+                batch.close()
         return closed
 
-    def _abandon(self, request: Request) -> None:
-        if request.acknowledged:  # It was to run again, and the broker no longer has it.
-            request.on_failure(info_of(WorkerLostError(LOST)))
-        else:
-            state.task_ready(request)
-            self._parts.intake.abandon(request)
+    def _tick(self) -> None:
+        self._is_ticking = bool(self._running or self._waiting or self._trials)
+        if self._is_ticking:
+            self._worker.consumer.timer.call_after(MAX_POLL_SECONDS, self._tick)
+        for batch in list(self._running):
+            batch.collect()
+        self._judge_trials()
+        self._give_back_late()
 
     def _check_after(self, seconds: float) -> None:
         """Even 0 lets the loop deliver the other messages of a claim first."""
@@ -136,119 +159,120 @@ class Batcher:
             worker.process_task(self)
 
     def _due_at(self, requests: list[Request]) -> float:
-        first = requests[0]
-        since: float = first.arpeggio_waits_since
+        first, call = requests[0], state_of(requests[0])
         # With calls of several keys, the worker may hold all that it can although no batch is full.
-        is_full = len(requests) >= first.task.batch_size or batch_load.waiting_batches() >= self._parts.intake.slots()
-        if is_full or first.arpeggio_batch_key is None:
-            return since
-        due_at: float = since + first.task.batch_wait
-        if time.monotonic() < max(since, self._ended_at) + FILL_SECONDS and self._parts.intake.is_filling():
+        is_full = len(requests) >= batch_load.size_of(first.task)
+        if is_full or call.is_undecided or batch_load.waiting_batches() >= self._parts.intake.slots():
+            return call.waits_since
+        due_at: float = call.waits_since + first.task.batch_wait
+        is_recent = time.monotonic() < max(call.waits_since, self._ended_at) + FILL_SECONDS
+        if is_recent and self._parts.intake.is_filling():
             return max(due_at, time.monotonic() + MIN_POLL_SECONDS)
         return due_at
 
+    def _due(self) -> list[tuple[float, Hashable]]:
+        """The keys whose batches may start now, in order."""
+        due = [(self._due_at(requests), key) for key, requests in self._waiting.items()]
+        return sorted((each for each in due if each[0] <= time.monotonic()), key=lambda each: each[0])
+
     def _take(self) -> list[Request]:
         with self._lock:
-            due = {key: self._due_at(requests) for key, requests in self._waiting.items()}
-            key = min(due, key=due.__getitem__, default=None)
-            if not due or due[key] > time.monotonic() or is_shutting_down():
+            due, now = self._due(), time.monotonic()
+            if not due or is_shutting_down():
                 return []
+            due_at, key = due[0]
+            self._started_at, self._turn_seconds = now, now - max(due_at, self._started_at)
             requests = self._waiting[key]
-            taken = requests[: requests[0].task.batch_size]
+            taken = requests[: batch_load.size_of(requests[0].task)]
             del requests[: len(taken)]
             if not requests:
                 del self._waiting[key]
             batch_load.remove(taken)
         return taken
 
-    def on_end(self, batch: RunningBatch) -> None:
+    def _give_back_late(self) -> None:
+        """Requeues the batches that would not start soon at the current pace, because another pod may be idle."""
+        intake = self._parts.intake
         with self._lock:
-            if batch in self._running:
-                self._running.remove(batch)
-                self._ended_at = time.monotonic()
-                batch_load.end(batch.requests)
+            due = self._due()
+            if not due or intake.prefetches() or is_shutting_down():
+                return
+            turn_seconds = max(self._turn_seconds, time.monotonic() - max(due[0][0], self._started_at), 1e-6)
+            free_slots = max(0, intake.slots() - batch_load.busy_slots())
+            keys = [key for _, key in due[free_slots + int(SOON_SECONDS / turn_seconds) :]]
+            late = {key: self._waiting.pop(key) for key in keys if self._may_give_back(self._waiting[key][0])}
+            for requests in late.values():
+                batch_load.remove(requests)
+        if late:
+            batch_load.is_quick = False
+            kept = intake.give_back([each for requests in late.values() for each in requests])
+            for key, request in ((key, each) for key, requests in late.items() for each in requests):
+                if request in kept:
+                    self._enqueue(request, key)
+                else:
+                    state.task_ready(request)
 
-    def run_alone(self, request: Request) -> None:
-        """Nobody knows which call has ended the process. Alone, that one fails as any other task does."""
-        if self._parts.intake.has_stopped:  # The worker restarts, and the operator makes the call a suspect.
+    def _may_give_back(self, request: Request) -> bool:
+        """A call that comes again uses up a rate limit again."""
+        return state_of(request).is_undecided or not self._parts.intake.is_limited(request)
+
+    def _on_end(self, batch: RunningBatch, undecided: list[tuple[Request, bool]]) -> None:
+        self._running.discard(batch)
+        self._ended_at, task = time.monotonic(), batch.requests[0].task
+        seconds, size = self._ended_at - batch.began_at, len(batch.requests)
+        batch_load.is_quick = seconds < SOON_SECONDS
+        if batch.has_timed_out:
+            self._trials[task.name] = size, [request for request, _ in undecided]
+        elif not undecided and size >= batch_load.size_of(task) and seconds * 3 < (batch.limit or 0):
+            batch_load.resize(task, size * 2)
+        if not undecided:
             return
-        if is_shutting_down() or request.message.channel.connection is None:
-            request.on_failure(info_of(WorkerLostError(LOST) if request.acknowledged else Reject(LOST, requeue=True)))
+        self._started_at = self._ended_at  # The batch's time says nothing about that of its calls.
+        with contextlib.suppress(*REDIS_ERRORS), self._parts.in_flight.client.pipeline(transaction=False) as pipe:
+            for request, has_run_hooks in undecided:
+                pipe.set(self._key_of(request), int(has_run_hooks), ex=UNDECIDED_SECONDS)
+            pipe.execute()
+        for request, has_run_hooks in undecided:
+            self._run_alone(request, has_run_hooks)
+
+    def _run_alone(self, request: Request, has_run_hooks: bool) -> None:
+        if self._parts.intake.has_stopped or is_shutting_down() or request.message.channel.connection is None:
+            request.on_failure(info_of(Reject(UNDECIDED, requeue=True)))
             return
-        self._parts.attempts.on_end(request, Ending('Requeued', {'error': LOST}))
-        for name in ('attempt', 'batch_index', 'batch_size', 'runs_code'):
-            vars(request).pop(f'arpeggio_{name}', None)
+        ending = Ending('Requeued', {'error': UNDECIDED})
+        self._parts.attempts.on_end(request, ending)
+        self._parts.logs.on_end(request, ending)
         state.active_requests.discard(request)
         unsettled_requests.discard(request)
-        request.time_start = request.worker_pid = request._apply_result = request.arpeggio_batch_key = None
+        request.time_start = request.worker_pid = request._apply_result = None
+        state_of(request).begin_again_alone(has_run_hooks=has_run_hooks)
         self._enqueue(request, key=request)
 
+    def _without_undecided(self, requests: list[Request]) -> list[Request]:
+        """Calls that another worker has left undecided would otherwise form the same batch again."""
+        client, marks = self._parts.in_flight.client, []
+        with contextlib.suppress(*REDIS_ERRORS):
+            if requests and state_of(requests[0]).is_undecided:
+                client.delete(self._key_of(requests[0]))
+            elif requests:
+                marks = client.mget(list(map(self._key_of, requests)))
+        if not any(marks):
+            return requests
+        for request, mark in zip(requests, marks):
+            if mark:
+                state_of(request).begin_again_alone(has_run_hooks=mark == b'1')
+                self._enqueue(request, key=request)
+        return [request for request, mark in zip(requests, marks) if not mark]
 
-class RunningBatch:
-    def __init__(self, requests: list[Request], batcher: Batcher) -> None:
-        self.requests = requests
-        self._batcher = batcher
+    def _judge_trials(self) -> None:
+        """If the calls of a batch that has timed out succeed alone, the batch was too large."""
+        for name, (size, requests) in list(self._trials.items()):
+            if not any(each in state.reserved_requests for each in requests):
+                del self._trials[name]
+                attempts = (state_of(each).attempt for each in requests)
+                ends = {each.event['attempt'] for each in attempts if each}
+                if ends and ends <= {'Returned', 'Unstored'}:
+                    batch_load.resize(requests[0].task, size // 2)
 
-    def submit(self, pool: Any, wants_reprs: bool) -> None:
-        requests, task = self.requests, self.requests[0].task
-        for index, request in enumerate(requests):
-            request.arpeggio_batch_index, request.arpeggio_batch_size = index, len(requests)
-            request.arpeggio_runs_code = True
-        if not pool.uses_semaphore:  # Only prefork drops the jobs that have not begun when a connection ends.
-            unsettled_requests.update(requests)
-        messages = [(each.request_dict, each._payload[2]) for each in requests]
-        hard, soft = requests[0].time_limits
-        job = pool.apply_async(
-            run_calls,
-            args=(task.name, requests[0].id, messages, task.app.use_fast_trace_task, wants_reprs),
-            accept_callback=self._on_accepted,
-            timeout_callback=self._on_timeout,
-            error_callback=self._on_failure,
-            callback=self._on_return,
-            soft_timeout=soft or task.soft_time_limit,
-            timeout=hard or task.time_limit,
-        )
-        reference = None if job is None else weakref.ref(job)
-        for request in requests:
-            request._apply_result = reference
-
-    def _on_accepted(self, *args: Any, **kwargs: Any) -> None:
-        for request in self.requests:
-            request.on_accepted(*args, **kwargs)
-
-    def _on_return(self, ends: Any) -> None:
-        if isinstance(ends, tuple):  # See `endings/escaped_errors.py`.
-            self._on_failure(ends[1])
-            return
-        self._batcher.on_end(self)
-        for request, end in zip(self.requests, ends):
-            if end is not None:
-                _tell(request.on_success, end)
-            elif not request.arpeggio_has_ended:
-                self._batcher.run_alone(request)
-
-    def _on_timeout(self, soft: bool, timeout: float) -> None:
-        for request in self.requests[:1] if soft else self._cut_off():
-            _tell(request.on_timeout, soft, timeout)
-
-    def _on_failure(self, info: Any) -> None:
-        """The process has died, or was ended for a time limit or for one of the calls."""
-        is_final = isinstance(error_in(info), TimeLimitExceeded)
-        for request in self._cut_off():
-            if is_final or request.arpeggio_has_ended or request.arpeggio_stopped_as:
-                _tell(request.on_failure, info)
-            else:
-                self._batcher.run_alone(request)
-
-    def _cut_off(self) -> list[Request]:
-        """Concludes the calls that had ended in the process, and returns the others."""
-        self._batcher.on_end(self)
-        return [each for each in self.requests if not (each.arpeggio_is_in_hooks or conclude_if_ended(each))]
-
-
-def _tell(callback: Callable[..., Any], *args: Any) -> None:
-    """An error in the handling of one call's end must not keep the others from ending."""
-    try:
-        callback(*args)
-    except Exception:
-        log(f'Celery could not handle the end of a call in a batch: {traceback.format_exc()}')
+    def _key_of(self, request: Request) -> str:
+        return f'{self._parts.in_flight.prefix}{UNDECIDED_KEY}{request.id}.{request.request_dict.get("retries") or 0}'

@@ -19,6 +19,7 @@ from celery.worker import state, strategy
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 
+from ..consuming.call_state import state_of
 from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import batched_tasks, unsettled_requests
 from ..endings.ending import error_in
@@ -93,7 +94,7 @@ class Batch:
 
     def apply_async(self, trace: Callable[..., Any], args: tuple[Any, ...], **_acknowledging: object) -> None:
         for index, request in enumerate(self._requests):
-            request.arpeggio_batch_index, request.arpeggio_batch_size = index, len(self._requests)
+            state_of(request).join_batch(index, len(self._requests))
         if not self._pool.uses_semaphore:  # Only prefork drops the jobs that have not begun when a connection ends.
             unsettled_requests.update(self._requests)
         job = self._pool.apply_async(
@@ -117,7 +118,7 @@ class Batch:
             return
         now = time.time()
         for request, (is_stored, failure) in zip(self._requests, outcomes):
-            request.arpeggio_is_unstored = not is_stored
+            state_of(request).is_unstored = not is_stored
             request.on_success((failure is not None, failure, now - (request.time_start or now)))
 
 

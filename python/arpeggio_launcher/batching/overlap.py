@@ -12,7 +12,7 @@ import fcntl
 import io
 import os
 import threading
-from types import MethodType
+from collections import deque
 from typing import TYPE_CHECKING, Any, Callable
 
 from billiard.einfo import ExceptionInfo
@@ -23,6 +23,7 @@ from celery.worker.request import Request
 from celery.worker.worker import WorkController
 
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.call_state import state_of
 from ..consuming.intake import is_shutting_down
 from ..consuming.running_tasks import snapshot_of
 from ..large_values.memory_files import INPUT, OUTPUT, create_file, map_values, write_values
@@ -33,7 +34,7 @@ if TYPE_CHECKING:
 
 # A batch is short if the one before took less. A message that has waited this long returns to its queue.
 HOLD_SECONDS = 1
-# The end of an upload does not wake Celery's loop, which sends the acknowledgement.
+# The end of an upload does not wake Celery's loop, which concludes the batch.
 WAKE_SECONDS = 0.005
 
 
@@ -47,6 +48,9 @@ class Overlap:
         self._files: dict[Request, dict[str, io.FileIO]] = {}
         self._threads: dict[threading.Thread, Request] = {}
         self._uploads: set[Request] = set()
+        # The ends that wait for Celery's loop, which alone may call a request's callbacks.
+        self._uploaded: deque[tuple[Request, Callable[[Any], Any], Any]] = deque()
+        self._worker: WorkController = None
         self._timer: Any = None
         os.register_at_fork(after_in_child=lambda: self._close(list(self._files)))
 
@@ -70,36 +74,36 @@ class Overlap:
         for thread, request in list(self._threads.items()):
             if request in self._uploads:
                 thread.join()
+        self._conclude_uploaded()
 
     def _watch(self, worker: WorkController, request: Request) -> None:
-        if 'on_success' in vars(request):  # It has waited for a suspect or its rate limit.
+        call = state_of(request)
+        if call.overlap:  # It has waited for a suspect or its rate limit.
             return
-        on_accepted, on_success, name = request.on_accepted, request.on_success, request.task.name
-        if name in self._short and len(self._uploads) < self._parts.pod.slots and self._may_store_later(request):
+        self._worker, call.overlap = worker, self
+        is_short = request.task.name in self._short
+        if is_short and len(self._uploads) < self._parts.pod.slots and self._may_store_later(request):
             self._create(worker, request, OUTPUT)
 
-        def on_start(*args: Any, **kwargs: Any) -> None:
-            on_accepted(*args, **kwargs)
-            if request in self._uploads:  # The end of a short call may arrive before its start.
-                request.worker_pid = None
-            elif name in self._short:
-                worker.consumer.timer.call_after(0, self._take_next, (worker, request))
+    def on_start(self, request: Request) -> None:
+        if request in self._uploads:  # The end of a short call may arrive before its start.
+            request.worker_pid = None
+        elif request.task.name in self._short:
+            self._worker.consumer.timer.call_after(0, self._take_next, (self._worker, request))
 
-        def on_return(_: Request, outcome: tuple[Any, Any, Any], **kwargs: Any) -> None:
-            is_short = not outcome[0] and outcome[2] < HOLD_SECONDS
-            (self._short.add if is_short else self._short.discard)(name)
-            output = self._files.get(request, {}).get(OUTPUT)
-            results = map_values(output) if output and not outcome[0] else {}
-            if results and not request.arpeggio_has_ended:
-                # A terminate must not reach the next call of that process.
-                request.worker_pid, request.arpeggio_runs_code = None, False
-                self._uploads.add(request)
-                self._start(request, self._store, request.task.backend, results, lambda: on_success(outcome, **kwargs))
-            else:
-                on_success(outcome, **kwargs)
-            self._clean_up_soon(worker)
-
-        request.on_accepted, request.on_success = on_start, MethodType(on_return, request)
+    def defers_end(self, request: Request, outcome: tuple[Any, Any, Any]) -> bool:
+        """Whether a thread stores the result first. The request's `on_success` is then called again."""
+        is_short = not outcome[0] and outcome[2] < HOLD_SECONDS
+        (self._short.add if is_short else self._short.discard)(request.task.name)
+        output = self._files.get(request, {}).get(OUTPUT)
+        results = map_values(output) if output and not outcome[0] and not request.arpeggio_has_ended else {}
+        if results:
+            # A terminate must not reach the next call of that process.
+            request.worker_pid, state_of(request).runs_code = None, False
+            self._uploads.add(request)
+            self._start(request, self._store, request.task.backend, results, outcome)
+        self._clean_up_soon(self._worker)
+        return bool(results)
 
     def _may_store_later(self, request: Request) -> bool:
         """Hooks and the app's own result backend must not learn of a success before its result is stored."""
@@ -122,9 +126,9 @@ class Overlap:
     def _prepare_next(self, worker: WorkController) -> None:
         self._expects_next, parts, waiting = False, self._parts, worker.semaphore._waiting
         request = waiting[0][1][0] if waiting else None
-        if not isinstance(request, Request) or hasattr(request, 'arpeggio_is_ahead'):
+        if not isinstance(request, Request) or state_of(request).is_ahead:
             return
-        request.arpeggio_is_ahead = request.arpeggio_has_waited = True  # Admission marks it as begun.
+        state_of(request).is_ahead = request.arpeggio_has_waited = True  # Admission marks it as begun.
         with contextlib.suppress(*REDIS_ERRORS):
             parts.in_flight.mark_waiting(parts.intake.tag_of(request))
         if not parts.intake.prefetches():
@@ -147,18 +151,23 @@ class Overlap:
             write_values(file, self._parts.arguments.fetch_ahead(request._context))
         fcntl.flock(file, fcntl.LOCK_UN)
 
-    def _store(self, request: Request, backend: Any, results: dict[str, Any], succeed: Callable[[], None]) -> None:
+    def _store(self, request: Request, backend: Any, results: dict[str, Any], outcome: Any) -> None:
         try:
             assert self._parts.large_results
             reference = self._parts.large_results.upload_handed_over(backend, results)
             if not request.arpeggio_has_ended:  # It may have been cancelled meanwhile.
                 backend.store_result(request.id, reference, states.SUCCESS, request=request._context)
-                succeed()
+            self._uploaded.append((request, request.on_success, outcome))
         except Exception:
-            if not request.arpeggio_has_ended:
-                request.on_failure(ExceptionInfo())
-        finally:
+            self._uploaded.append((request, request.on_failure, ExceptionInfo()))
+
+    def _conclude_uploaded(self) -> None:
+        while self._uploaded:
+            request, conclude, outcome = self._uploaded.popleft()
+            state_of(request).overlap = None
             self._uploads.discard(request)
+            if not request.arpeggio_has_ended:
+                conclude(outcome)
 
     def _create(self, worker: WorkController, request: Request, name: str) -> io.FileIO | None:
         with contextlib.suppress(AttributeError, ValueError):  # The system has no such files, or refuses one.
@@ -181,6 +190,7 @@ class Overlap:
 
     def _clean_up(self, worker: WorkController) -> None:
         self._threads = {thread: request for thread, request in self._threads.items() if thread.is_alive()}
+        self._conclude_uploaded()
         in_use = {*self._threads.values(), *snapshot_of(state.reserved_requests)}
         self._close([each for each in self._files if each not in in_use])
         if any(each in self._uploads or each not in state.reserved_requests for each in self._threads.values()):

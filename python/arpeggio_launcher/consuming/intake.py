@@ -58,6 +58,9 @@ class Intake(ABC):
         is_held_back = instructions.is_cordoned() or instructions.is_ejected or isolation.running or isolation.waiting
         return pod.acks_late and self.slots() == pod.slots and not (has_rules or is_held_back or is_shutting_down())
 
+    def is_limited(self, request: Request) -> bool:
+        return bool(request.task.rate_limit) or self.queue_of(request) in self._instructions.queue_rules
+
     @abstractmethod
     def take_ahead(self, running: Request) -> None:
         """Takes one message although no slot is free, if one waits now. `running` has just started."""

@@ -168,6 +168,10 @@ def wait_on_shared_loop(task: Task | None, call: CoroutineCall) -> Any:
     return call.result()
 
 
+def restart_limits() -> None:
+    _running[getcurrent()].began_at = time.monotonic()
+
+
 class TaskPool(BasePool):
     body_can_be_buffer = True
     signal_safe = False

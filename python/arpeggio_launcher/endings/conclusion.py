@@ -18,6 +18,7 @@ from celery.exceptions import Reject, WorkerLostError
 from celery.worker import state
 from celery.worker.request import Request
 
+from ..consuming.call_state import state_of
 from ..consuming.running_tasks import is_merged, unsettled_requests
 from ..pod_status import log
 from ..shared_with_operator import INTERRUPTED_ERROR, SENT_AGAIN_HEADER, STOP_WAIT_SECONDS
@@ -79,11 +80,11 @@ class Conclusion:
 
     def complete_when_stopped(self, request: Request) -> None:
         self.stopping[request] = time.monotonic() + STOP_WAIT_SECONDS
-        if not request.arpeggio_runs_code:  # It has stopped meanwhile, in another thread.
+        if not state_of(request).runs_code:  # It has stopped meanwhile, in another thread.
             self.on_code_stopped(request)
 
     def on_code_stopped(self, request: Request) -> None:
-        request.arpeggio_runs_code = False
+        state_of(request).runs_code = False
         if self.stopping.pop(request, 0.0):
             self.complete(request, request.arpeggio_ending)
 

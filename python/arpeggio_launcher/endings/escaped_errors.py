@@ -14,6 +14,7 @@ from celery.concurrency.base import BasePool
 from celery.exceptions import WorkerShutdown, WorkerTerminate
 from celery.worker import state
 
+from ..consuming.call_state import state_of
 from ..consuming.running_tasks import unsettled_requests
 from ..pod import Pod
 from ..pod_status import log
@@ -60,7 +61,7 @@ def end_whatever_escapes(
 
 def _mark_running(request: object) -> None:
     if isinstance(request, WatchedRequest):
-        request.arpeggio_runs_code = True
+        state_of(request).runs_code = True
 
 
 def _end(request: WatchedRequest, escaped: Escaped) -> None:

@@ -17,6 +17,7 @@ from celery.worker import state as worker_state
 from celery.worker.request import Request
 
 from ..cluster_clock import cluster_clock
+from ..consuming.call_state import state_of
 from ..consuming.running_tasks import snapshot_of
 from ..shared_with_operator import NO_SECOND_RUN
 from ..step_ids import LOST_ERRORS, is_of_workflow, step_id_of
@@ -34,8 +35,6 @@ class WatchedRequest(Request):
 
     arpeggio_conclusion: Conclusion
     arpeggio_has_ended = False
-    # Whether the task's code may be running. `escaped_errors.py` sets it.
-    arpeggio_runs_code = False
     # In the pools solo and threads, the thread that runs it.
     arpeggio_thread = 0
     # The end that Celery is handling now, or that waits for the code to stop.
@@ -48,9 +47,6 @@ class WatchedRequest(Request):
     arpeggio_early_tag = ''
     # How many processes the kernel had killed for memory when the task began.
     arpeggio_kills_before = 0
-    # For a call in a batch: how many calls share its slot, and whether celery-batches has stored no result for it.
-    arpeggio_batch_size = 1
-    arpeggio_is_unstored = False
 
     def maybe_expire(self) -> Any:
         is_step_on_fast_clock = cluster_clock.offset_ms() > 0 and step_id_of(self.id, self.request_dict)
@@ -75,8 +71,14 @@ class WatchedRequest(Request):
             raise
         if self.arpeggio_has_ended:  # With prefork, the end of a short task may arrive before its start.
             conclusion.free_slot(self)
+        overlap = state_of(self).overlap
+        if overlap:
+            overlap.on_start(self)
 
     def on_success(self, outcome: tuple[Any, Any, Any], **kwargs: Any) -> Any:
+        overlap = state_of(self).overlap
+        if overlap and overlap.defers_end(self, outcome):
+            return None
         if outcome[0]:
             return super().on_success(outcome, **kwargs)  # It calls `on_failure`.
         return _end(self, Ending(_state_of_success(self)), super().on_success, outcome, **kwargs)
@@ -99,7 +101,7 @@ class WatchedRequest(Request):
         return _end(self, ending, super().on_timeout, soft, timeout)
 
     def _announce_revoked(self, reason: str, *args: Any, **kwargs: Any) -> Any:
-        ending = Ending('Stopped', {'error': reason}, is_early=self.arpeggio_runs_code and bool(self.time_start))
+        ending = Ending('Stopped', {'error': reason}, is_early=state_of(self).runs_code and bool(self.time_start))
         return _end(self, ending, super()._announce_revoked, reason, *args, **kwargs)
 
     def _announce_cancelled(self, *args: Any, **kwargs: Any) -> Any:
@@ -107,9 +109,12 @@ class WatchedRequest(Request):
             return None
         return _end(self, Ending('Requeued'), super()._announce_cancelled, *args, **kwargs)
 
-    def terminate(self, *args: Any, **kwargs: Any) -> Any:
+    def terminate(self, pool: Any, signal: Any = None) -> Any:
+        batch = state_of(self).batch
+        if batch and batch.withdraw(self, signal):
+            return None
         with _stopping(self, 'Stopped'):
-            return super().terminate(*args, **kwargs)
+            return super().terminate(pool, signal)
 
     def cancel(self, *args: Any, **kwargs: Any) -> Any:
         _conclude_if_in_hooks(self)
@@ -117,7 +122,9 @@ class WatchedRequest(Request):
             return super().cancel(*args, **kwargs)
 
     def acknowledge(self) -> None:
-        if _is_due(self, Settlement.ACKNOWLEDGE):
+        # An early acknowledgement waits until the call leaves its batch, which may end without an outcome for it.
+        is_deferred = state_of(self).batch and not self.arpeggio_has_ended
+        if not is_deferred and _is_due(self, Settlement.ACKNOWLEDGE):
             super().acknowledge()
 
     def reject(self, requeue: bool = False) -> None:
@@ -177,7 +184,7 @@ def _state_of_success(request: WatchedRequest) -> str:
     fields = request.request_dict
     is_result_requested = OBEYS_MESSAGE and fields.get('ignore_result') is False
     is_ignored = request.task.ignore_result and not (is_result_requested or step_id_of(request.id, fields))
-    return 'Unstored' if is_ignored or request.arpeggio_is_unstored else 'Returned'
+    return 'Unstored' if is_ignored or state_of(request).is_unstored else 'Returned'
 
 
 def _end(request: WatchedRequest, ending: Ending, celerys_part: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:

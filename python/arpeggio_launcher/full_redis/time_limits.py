@@ -1,7 +1,7 @@
 """Suspends a task's time limits while a full or refusing Redis keeps it waiting, in the pools prefork and gevent.
 
 Such a task may have succeeded already. Its limits restart from the end of its last wait. For the limits of coroutines,
-see `coroutines/memory_waits.py`.
+see `coroutines/memory_waits.py`. A batch restarts the limits in the same way for each of its stages.
 """
 
 from __future__ import annotations
@@ -32,6 +32,15 @@ class MemoryWaits:
         self._ends[os.getpid() % SLOTS] = time.monotonic() + seconds
         with suspend_gevent_limit():
             sleep_for_memory(self._pool_type, seconds)
+
+    def restart_limits(self) -> None:
+        """Gives the current job its whole time limits again."""
+        if self._pool_type == 'asyncio':
+            from ..coroutines.pool import restart_limits
+
+            restart_limits()
+        with suspend_gevent_limit():
+            self._ends[os.getpid() % SLOTS] = time.monotonic()
 
     def is_waiting(self) -> bool:
         """Whether a thread of this process waits."""

@@ -12,6 +12,7 @@ from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 
 from .. import shared_with_operator as shared
+from ..consuming.call_state import state_of
 from ..consuming.running_tasks import is_merged, running_requests
 from ..pod import Pod
 from ..pod_status import log
@@ -82,7 +83,7 @@ class GpuWatch:
     def _samples_of(self, devices: list[dict[str, Any]], consumer: Consumer) -> Iterator[dict[str, Any]]:
         by_share: dict[str, list[list[str]]] = {}
         for request in running_requests():
-            attempt = getattr(request, 'arpeggio_attempt', None)
+            attempt = state_of(request).attempt
             if attempt and not is_merged(request):
                 named = [attempt.event.get('stepId', attempt.event['id']), attempt.event['task']]
                 by_share.setdefault(self._share_of(request, consumer), []).append(named)

@@ -10,7 +10,7 @@ import contextlib
 import functools
 import sys
 from time import time_ns  # Bound here, because tasks may freeze the clock.
-from typing import Any, Callable
+from typing import Any, Callable, Iterator
 
 from billiard.process import current_process
 from celery import Task
@@ -73,6 +73,25 @@ class Capture:
         if attempt.slot and outcome[1] is None and not keeps_success(self._pod, task_id, fields, attempt.began_ns):
             attempt.slot.free()
         return outcome
+
+    @contextlib.contextmanager
+    def collect(self, task: Task, fields: Any) -> Iterator[list[str]]:
+        """For a part of a batch, whose output may belong to several calls. The list gets it at the end.
+
+        If the process dies meanwhile, the output stays in a slot of the call with these fields.
+        """
+        if self._slots and not self._numbers:
+            self._choose_context(self._slots)
+        context_id = self._context_id()
+        texts: list[str] = []
+        attempt = self._attempts[context_id] = _Attempt((fields['id'], fields.get('retries'), task.name))
+        try:
+            yield texts
+        finally:
+            del self._attempts[context_id]
+        if attempt.slot:
+            texts.append(attempt.slot.text())
+            attempt.slot.free()
 
     def _choose_context(self, slots: Slots) -> None:
         index = getattr(current_process(), 'index', None)

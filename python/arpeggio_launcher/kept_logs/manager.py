@@ -15,11 +15,12 @@ from billiard.exceptions import WorkerLostError
 from .. import shared_with_operator as shared
 from ..cluster_clock import cluster_clock
 from ..connections.servers import Servers
+from ..consuming.call_state import state_of
 from ..consuming.running_tasks import requests_in_work
 from ..pod import Pod
 from .capture import SLOTS_OF_PROCESS, Capture, keeps_success
 from .sender import LogSender
-from .slots import Slot, Slots, label_of, make_slots, open_slots, remove_slots
+from .slots import Label, Slot, Slots, label_of, make_slots, open_slots, remove_slots
 
 if TYPE_CHECKING:
     from celery.worker.request import Request
@@ -73,15 +74,20 @@ class LogManager:
     def on_end(self, request: Request, ending: Ending) -> None:
         if not self._slots or (ending.state in ('Returned', 'Unstored') and not self._may_keep_success(request)):
             return
-        start = _label_start(request)
+        start, of_batch = _label_start(request), state_of(request).log
         own = [slot for slot in self._slots.held() if slot.raw_label().startswith(start)]
-        if not own:
-            return
-        slot = min(own, key=lambda each: each.began_ns)
         state = 'Lost' if isinstance(ending.error, WorkerLostError) else STATES.get(ending.state, 'Succeeded')
-        stored_log = self._log_in(slot, state)
-        slot.free()
-        if state != 'Succeeded' or keeps_success(self._pod, request.id, request.request_dict, slot.began_ns):
+        if of_batch:
+            (began_ns, text), fields = of_batch, request.request_dict
+            label = Label(request.id, fields.get('retries') or 0, request.task.name)
+            stored_log = self._log_of(label, began_ns, text, len(text.encode()), state)
+        elif own:
+            slot = min(own, key=lambda each: each.began_ns)
+            began_ns, stored_log = slot.began_ns, self._log_in(slot, state)
+            slot.free()
+        else:
+            return
+        if state != 'Succeeded' or keeps_success(self._pod, request.id, request.request_dict, began_ns):
             self._sender.add(stored_log)
 
     def send_for_ever(self) -> None:
@@ -101,8 +107,8 @@ class LogManager:
 
     def _may_keep_success(self, request: Request) -> bool:
         """Spares short tasks the search of the slots. The main process may learn late that a task has begun."""
-        attempt = request.arpeggio_attempt
-        if self._pod.keep_logs or not (attempt.step or attempt.replaced_step):
+        attempt = state_of(request).attempt
+        if self._pod.keep_logs or not (attempt and (attempt.step or attempt.replaced_step)):
             return self._pod.keep_logs == 'All'
         return bool(cluster_clock.now_ms() - attempt.event['beganAtMs'] > shared.LONG_STEP_MS / 10)
 
@@ -136,15 +142,18 @@ class LogManager:
                 slot.free()
 
     def _log_in(self, slot: Slot, state: str) -> dict[str, Any]:
+        return self._log_of(slot.label(), slot.began_ns, slot.text(), slot.written(), state)
+
+    def _log_of(self, label: Label, began_ns: int, text: str, written: int, state: str) -> dict[str, Any]:
         return {
-            **slot.label()._asdict(),
-            'beganAtMs': slot.began_ns // 1_000_000,
+            **label._asdict(),
+            'beganAtMs': began_ns // 1_000_000,
             'savedAtMs': int(time.time() * 1000),
             'pod': self._pod.name,
             'pool': self._pod.worker_pool,
             'state': state,
-            'isCut': slot.written() > shared.MAX_LOG_BYTES,
-            'text': slot.text(),
+            'isCut': written > shared.MAX_LOG_BYTES,
+            'text': text.encode()[-shared.MAX_LOG_BYTES :].decode(errors='ignore'),
         }
 
 

@@ -23,6 +23,7 @@ from celery.worker.request import Request
 from .. import shared_with_operator as shared
 from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.call_state import state_of
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import is_shutting_down
@@ -68,7 +69,7 @@ class Ejection:
 
     def on_end(self, request: Request, ending: Ending) -> None:
         # All calls of a batch are one attempt.
-        if is_merged(request) or getattr(request, 'arpeggio_batch_index', 0) > 0:
+        if is_merged(request) or state_of(request).batch_index > 0:
             return
         if ending.state in SUCCESSES:
             self._record_success(request)
@@ -103,7 +104,7 @@ class Ejection:
 
     def _record_success(self, request: Request) -> None:
         # With prefork, the end of a short task may arrive before its start.
-        attempt = getattr(request, 'arpeggio_attempt', None)
+        attempt = state_of(request).attempt
         self._succeeded[request.name] = attempt.event['beganAtMs'] if attempt else cluster_clock.now_ms()
         if attempt is None or attempt.step or attempt.event['retries']:
             call, is_retry = call_of(request)

@@ -19,6 +19,7 @@ from celery.worker.request import Request
 
 from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.call_state import state_of
 from ..consuming.running_tasks import running_requests
 from ..pod_status import log
 
@@ -66,7 +67,7 @@ class KillTimes:
         start(child, *args, **kwargs)
 
     def _kill_child(self, request: Request, seconds_left: float) -> None:
-        if seconds_left > PROBE_SECONDS or _has_raised(request.worker_pid) or not request.arpeggio_runs_code:
+        if seconds_left > PROBE_SECONDS or _has_raised(request.worker_pid) or not state_of(request).runs_code:
             return
         os.kill(request.worker_pid, PROBE_SIGNAL if seconds_left > 0 else signal.SIGKILL)
         if seconds_left <= 0:

@@ -10,6 +10,7 @@ import time
 from celery.worker import state
 from celery.worker.request import Request
 
+from ..consuming.call_state import state_of
 from ..consuming.running_tasks import is_merged, running_requests
 
 
@@ -27,7 +28,7 @@ class WorkDone:
             seconds = _seconds_of(request)
             self._seconds += seconds
             if _may_share_slot(request):
-                self._shared_seconds += seconds * (getattr(request, 'arpeggio_batch_size', 1) - 1)
+                self._shared_seconds += seconds * (state_of(request).batch_size - 1)
 
     def totals(self) -> dict[str, int]:
         active = [each for each in list(state.active_requests) if not is_merged(each)]
@@ -38,14 +39,14 @@ class WorkDone:
 
 
 def _may_share_slot(request: Request) -> bool:
-    return vars(request).get('arpeggio_batch_key') is not None
+    return state_of(request).batch_key is not None
 
 
 def _follows_in_batch(request: Request) -> bool:
-    return _may_share_slot(request) and getattr(request, 'arpeggio_batch_index', 0) > 0
+    return _may_share_slot(request) and state_of(request).batch_index > 0
 
 
 def _seconds_of(request: Request) -> float:
     """A task that never began has no start. The calls of a batch share its time."""
     seconds = max(0.0, time.time() - float(request.time_start)) if request.time_start else 0.0
-    return seconds / getattr(request, 'arpeggio_batch_size', 1)
+    return seconds / state_of(request).batch_size

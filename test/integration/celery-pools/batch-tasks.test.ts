@@ -96,9 +96,9 @@ outcomes(*sent)
       expect(await batches()).toHaveLength(1);
     });
 
-    test('`self.retry` retries every call of the batch, and `autoretry_for` only the item that has failed', async () => {
-      expect(await python(`outcomes(*map(by_four.delay, (1, 'retry', 3, 4)))`)).toEqual([2, 'retryretry', 6, 8]);
-      expect((await batches()).map((batch) => batch.length)).toEqual([4, 4]);
+    test('`self.retry` and `autoretry_for` retry only the call that fails alone', async () => {
+      expect(await python(`outcomes(*map(soon.delay, (1, 'retry', 3, 4)))`)).toEqual([2, 'retryretry', 6, 8]);
+      expect(await batches()).toEqual([[1, 'retry', 3, 4], [1, 'retry'], [1], ['retry'], [3, 4], ['retry']]);
       expect(await python(`outcomes(*map(soon.delay, (1, 2, 'flaky', 4)))`)).toEqual([2, 4, 'flakyflaky', 8]);
       expect((await batches()).at(-1)).toEqual(['flaky']);
     });
@@ -131,16 +131,37 @@ outcomes(first, *others)`);
       expect(await python(`outcomes(awaited.delay(1), awaited.delay(2))`)).toEqual([2, 2]);
     });
 
-    test.runIf(pool === 'prefork')('after a time limit, all calls fail and none runs again', async () => {
+    test.runIf(pool === 'prefork')('after a time limit, the calls run alone and only the slow one fails', async () => {
       for (const [limit, error] of [
         ['soft_time_limit', 'SoftTimeLimitExceeded'],
         ['time_limit', 'TimeLimitExceeded'],
       ]) {
-        const source = `outcomes(*(by_four.apply_async([each], ${limit}=0.5) for each in (1, 'wait', 3, 4)))`;
-        expect(await python(source)).toEqual([error, error, error, error]);
+        const source = `outcomes(*(by_four.apply_async([each], ${limit}=2) for each in (1, 'wait', 3, 4)))`;
+        expect(await python(source)).toEqual([2, error, 6, 8]);
       }
-      expect(await batches()).toHaveLength(2);
+      expect((await batches()).map((batch) => batch.length)).toEqual([4, 1, 1, 1, 1, 4, 1, 1, 1, 1]);
     });
+
+    test.runIf(pool === 'prefork')('batches get smaller if the calls of one that timed out succeed alone', async () => {
+      expect(await python(`outcomes(*map(small_only.delay, range(4)))`)).toEqual([1, 1, 1, 1]);
+      await expect.poll(() => pod.output(), patiently).toContain('batches of small_only have at most 2 calls');
+      expect(await python(`outcomes(*map(small_only.delay, range(2)))`)).toEqual([2, 2]);
+    });
+
+    test.runIf(broker === 'Redis' && pool === 'prefork')(
+      'calls that share no batch return to the queue while the slot is busy',
+      async () => {
+        await python(`
+sent = group(at_once.s(each).set(headers={'tenant': each}, task_id=f'tenant-{each}', queue='held') for each in ('wait', 1, 2, 3))()`);
+        const keys = brokerKeysOf(connection);
+        const burst = (await keys.lrange('held', 0, -1)).map((text) => text.replaceAll('"held"', '"celery"'));
+        await keys.lpush('celery', ...burst.toReversed());
+        await expect.poll(() => pod.output(), patiently).toContain('at_once[tenant-3] received');
+        await expect.poll(() => keys.llen('celery'), patiently).toBe(3);
+        await resultsOf(connection).client.set('open', 1);
+        expect(await python(`outcomes(*(app.AsyncResult(f'tenant-{at}') for at in (1, 2, 3)))`)).toEqual([2, 4, 6]);
+      },
+    );
 
     test.runIf(pool === 'prefork')('terminating one call runs the others again', async () => {
       const source = `

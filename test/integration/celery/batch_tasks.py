@@ -22,7 +22,7 @@ def answer(task, items, times=2):
         os._exit(1)
     if 'raise' in items:
         raise ValueError('bad batch')
-    if 'retry' in items and notes.set('retried', 1, nx=True):
+    if 'retry' in items and not task.request.retries:
         raise task.retry(countdown=0)
     if 'replace' in items:
         raise task.replace(plus_one.s(41))
@@ -45,6 +45,12 @@ plain = app.task(name='plain', bind=True)(answer)
 @app.task(name='awaited', base=BatchTask, batch_size=2, batch_wait=3600)
 async def awaited(items):
     await asyncio.sleep(0)
+    return [len(items)] * len(items)
+
+
+@app.task(name='small_only', base=BatchTask, batch_size=4, batch_wait=3600, soft_time_limit=2)
+def small_only(items):
+    time.sleep(60 if len(items) > 2 else 0)
     return [len(items)] * len(items)
 
 

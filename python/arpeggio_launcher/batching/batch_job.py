@@ -1,0 +1,212 @@
+"""The pool's job for a batch: it begins each call, runs the function for parts of the batch, and ends each call.
+
+The job is a series of stages, each with the whole time limit: the hooks of one call, a shared run, or a call's own run
+in Celery's tracer. It writes them to the journal. If it is interrupted, `running_batch.py` runs the open calls alone.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import pickle
+import time
+from typing import Any, Iterator, NamedTuple
+
+from celery import current_app, signals, states
+from celery.app import trace
+from celery.exceptions import SoftTimeLimitExceeded
+
+from ..kept_logs.capture import keeps_success
+from ..memory.failed_tasks import free_variables
+from ..memory.halves import Halves
+from ..memory.task_garbage import TaskScope
+from .calls import Call, has_first_hooks, send_signal
+from .journal import Journal
+from .shared_runs import SharedRequest, SharedRuns
+
+
+class Order(NamedTuple):
+    """What the main process gives the job."""
+
+    # The fields and the embedded signatures of each call.
+    messages: list[tuple[dict[str, Any], Any]]
+    # Whether an earlier job has run the first hooks of these calls.
+    has_begun: bool
+    journal_path: str
+    # The shorter of the time limits that the pool enforces.
+    limit: float | None
+    is_fast: bool
+    wants_reprs: bool
+
+
+class Interrupted(BaseException):
+    pass
+
+
+def run_batch(name: str, _id: str, order: Order) -> None:
+    """Its first two parameters are those of Celery's job, which the pool `asyncio` reads."""
+    with contextlib.closing(Journal(order.journal_path)) as journal, TaskScope():
+        os.unlink(order.journal_path)
+        # The signal of a soft limit or a terminate may also arrive between two stages.
+        with contextlib.suppress(Interrupted, SoftTimeLimitExceeded):
+            BatchJob(current_app.tasks[name], order, journal).run()
+
+
+class BatchJob:
+    def __init__(self, task: Any, order: Order, journal: Journal) -> None:
+        self._task = task
+        self._order = order
+        self._journal = journal
+        self._runs: SharedRuns = task.arpeggio_shared_runs
+        self._parts = self._runs.parts
+        self._calls = [Call(task, index, *message) for index, message in enumerate(order.messages)]
+
+    def run(self) -> None:
+        try:
+            for calls in self._begin():
+                halves = Halves(calls, is_bounded=True)
+                for part in halves:
+                    wanted = [call for call in part if call.index not in self._journal.withdrawn]
+                    if wanted and not self._run_part(wanted):
+                        self._journal.add('split')
+                        halves.split(wanted)
+        finally:
+            for call in self._calls:
+                if call.has_begun and not call.end and call.index in self._journal.withdrawn:
+                    call.postrun = call.postrun or {'retval': None, 'state': None}
+                call.close()
+
+    def _begin(self) -> list[list[Call]]:
+        """Returns the calls that their hooks accept, in groups that still have equal further arguments."""
+        if self._order.has_begun or not has_first_hooks(self._task):
+            for call in self._calls:
+                call.has_begun = self._order.has_begun
+            return [self._calls]
+        unchanged, alone = [], []
+        for call in self._calls:
+            if not self._enter([call]):
+                continue
+            with self._logging([call]):
+                is_unchanged = call.begin()
+            if call.refusal is not None:
+                self._finish(call)
+                call.close()
+            elif is_unchanged:
+                # Hooks that change the arguments must run again in another process, which has only the message.
+                self._journal.add('begun', call.index)
+                unchanged.append(call)
+            else:
+                alone.append(call)
+        groups: dict[object, list[Call]] = {None: unchanged}
+        for call in alone:
+            key: object = call
+            with contextlib.suppress(Exception):
+                key = pickle.dumps(self._task.arpeggio_split(call.args, call.kwargs)[1:])
+            groups.setdefault(key, []).append(call)
+        return list(groups.values())
+
+    def _run_part(self, calls: list[Call]) -> bool:
+        """Returns False if a shared run has decided nothing."""
+        calls = self._enter(calls)
+        if len(calls) > 1:
+            error = self._run_shared(calls)
+            if error is not None:
+                free_variables(error)
+                return False
+        elif calls:
+            with self._signals_of_run(calls) if calls[0].has_begun else contextlib.nullcontext():
+                self._finish(calls[0])
+        for call in calls:
+            if call.postrun and self._enter([call]):
+                call.close()
+        return True
+
+    def _run_shared(self, calls: list[Call]) -> Exception | None:
+        task, parts, began = self._task, self._parts, time.monotonic()
+        with self._signals_of_run(calls) as (request, outcome):
+            error = None
+            with self._logging(calls):
+                try:
+                    values = self._runs.run(request, calls)
+                except Exception as raised:
+                    error = raised
+                    outcome.update(retval=error, state=states.FAILURE)
+            if parts and parts.dead_contexts.check(task, 'a batch'):
+                raise Interrupted
+            self._check_time(self._journal.stage_began_at)
+            if error is not None:
+                return error
+            outcome.update(retval=values, state=states.SUCCESS)
+            for call, value in zip(calls, values):
+                call.value = value
+                call.traceback = value.__traceback__ if isinstance(value, Exception) else None
+            calls = self._enter(calls)
+            if parts:
+                parts.replacement.has_succeeded = True
+                parts.batch_results.store(task, calls, time.monotonic() - began, self._order.wants_reprs)
+                self._report([call for call in calls if call.end])
+            for call in calls:
+                if not call.end and self._enter([call]):
+                    self._finish(call)
+        return None
+
+    def _finish(self, call: Call) -> None:
+        with self._logging([call]):
+            call.trace(trace.fast_trace_task if self._order.is_fast else trace.trace_task_ret)
+        self._report([call])
+
+    def _report(self, calls: list[Call]) -> None:
+        parts, ends = self._parts, []
+        for call in calls:
+            if parts:
+                parts.final_hooks.note_traced(call.fields, call.end)
+            is_kept = (
+                parts
+                and call.log
+                and (call.end[0] or keeps_success(parts.pod, call.request.id, call.fields, call.began_ns))
+            )
+            ends.append((call.index, call.end, (call.began_ns, call.log) if is_kept else None, call.is_own_run()))
+        # Without this record, the main process concludes the call from its note in `endings/final_hooks.py`.
+        with contextlib.suppress(pickle.PickleError, TypeError, AttributeError):
+            self._journal.add('ends', pickle.dumps(ends))
+
+    def _enter(self, calls: list[Call]) -> list[Call]:
+        """Starts a stage, and returns those of the calls that are not terminated."""
+        journal, before, now = self._journal, self._journal.stage_began_at, time.monotonic()
+        self._check_time(before)
+        if self._parts and self._parts.intake.has_stopped:  # The process is being replaced.
+            raise Interrupted
+        if self._order.limit:
+            self._runs.restart_limits()
+        journal.add('stage', [call.index for call in calls], now)
+        # If the last stage is in time even now, the main process sees the restart before it would kill the job.
+        self._check_time(before)
+        if journal.is_stopped:
+            raise Interrupted
+        return [call for call in calls if call.index in journal.stage]
+
+    def _check_time(self, began_at: float) -> None:
+        """The function may have caught the signal of its soft limit, or may return just before it is killed."""
+        if began_at and self._order.limit and time.monotonic() - began_at >= self._order.limit:
+            raise Interrupted
+
+    @contextlib.contextmanager
+    def _signals_of_run(self, calls: list[Call]) -> Iterator[tuple[SharedRequest, dict[str, Any]]]:
+        """Apps prepare a run in `task_prerun` and clean up in `task_postrun`, which each call gets only once."""
+        task, request = self._task, SharedRequest(self._task, calls)
+        outcome = {'retval': None, 'state': None}
+        if signals.task_prerun.receivers:
+            send_signal(trace.send_prerun, task, request)
+        try:
+            yield request, outcome
+        finally:
+            if signals.task_postrun.receivers:
+                send_signal(trace.send_postrun, task, request, **outcome)
+
+    @contextlib.contextmanager
+    def _logging(self, calls: list[Call]) -> Iterator[None]:
+        capture = self._parts and self._parts.logs.capture
+        with capture.collect(self._task, calls[0].fields) if capture else contextlib.nullcontext([]) as texts:
+            yield
+        for call in calls if texts else ():
+            call.log += texts[0]
