@@ -137,11 +137,7 @@ class Runner:
         """Takes the due calls that may share a batch with this one. Nothing waits for `batch_wait`."""
         key, task, tag = batch_key_of(first), first.task, first.arpeggio_job['tag']
         others, may_share = [], key and not task.arpeggio_shared_runs.blocking_class
-        for job in (
-            link.request('due', tag=tag, count=task.batch_size - 1)
-            if key and not task.arpeggio_shared_runs.blocking_class
-            else ()
-        ):
+        for job in link.request('due', tag=tag, count=task.batch_size - 1) if may_share else ():
             try:
                 message = self._reader.message_of(job)
                 request = fields_of(message)['task'] == task.name and self._reader.request_of(job, message, task)
