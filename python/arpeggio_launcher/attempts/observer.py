@@ -46,9 +46,11 @@ class AttemptObserver:
         attempt.event = {**attempt.event, 'batch': batch}
 
     def on_split(self, request: Request) -> None:
-        """Call this before the request ends. The event is replaced, because another thread may be encoding it."""
-        attempt = self._attempt_of(request)
-        attempt.event = {**attempt.event, 'batch': {**attempt.event['batch'], 'isSplit': True}}
+        """Call this for further runs, before the end. The event is replaced, because another thread may be encoding it."""
+        attempt = state_of(request).attempt
+        batch = attempt.event.get('batch') if attempt else None
+        if attempt and batch:
+            attempt.event = {**attempt.event, 'batch': {**batch, 'isSplit': True, 'reruns': batch.get('reruns', 0) + 1}}
 
     def on_early_ack(self, request: Request) -> None:
         """Call this before the acknowledgement. Otherwise the operator would send a step again if this worker died."""

@@ -82,7 +82,11 @@ class RunningBatch:
 
     def collect(self) -> None:
         """Concludes the calls that have ended, so that a slow neighbour does not keep their messages."""
+        before = self._journal.stage_began_at
         self._journal.read()
+        if self._journal.is_split and self._journal.stage_began_at != before:
+            for each in list(self._open.values()):  # The changed event restarts the operator's clock for a step.
+                each.arpeggio_conclusion.attempts.on_split(each)
         while self._journal.ends:
             # Another thread may take the last list, and an app's exception may not be readable here.
             with contextlib.suppress(Exception):
@@ -177,8 +181,7 @@ class RunningBatch:
         request = self._open.pop(index, None)
         if request:
             batch_load.leave(self, request)
-            attempt = state_of(request).attempt
-            if is_split and attempt and 'batch' in attempt.event:
+            if is_split:
                 request.arpeggio_conclusion.attempts.on_split(request)
         return request
 
