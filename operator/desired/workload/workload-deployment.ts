@@ -7,6 +7,7 @@ import { volumeNameInPool } from '#core/resources/worker-pool/pod-volume-sources
 import { defaultContainerAnnotation } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { workloadKindOf } from '#core/resources/worker-pool/workload-ref.ts';
+import { withOneVolumePerClaim } from '../claim-volumes.ts';
 import type { DeploymentInputs, DesiredDeployment } from '../deployment.ts';
 import { lacksToken, type FollowedPod } from './follow-workload.ts';
 import { withStopHooks } from './stop-hooks.ts';
@@ -20,7 +21,7 @@ export function buildWithWorkload(
   followed: FollowedPod | undefined,
   inputs: DeploymentInputs,
 ): DesiredDeployment {
-  if (followed === undefined) return build(pool, inputs);
+  if (followed === undefined) return withOneVolumePerClaim(build(pool, inputs));
   const { metadata, spec } = build(followed.pool, inputs);
   const { template } = followed;
   const built = spec.template.metadata;
@@ -32,7 +33,7 @@ export function buildWithWorkload(
     ...(findOwnCode(pool.ownSpec ?? pool.spec) === undefined && { [unchangedPodAnnotation]: 'true' }),
   };
   const copy = canonicalJson({ ...template, kind: workloadKindOf(pool.spec) });
-  return {
+  return withOneVolumePerClaim({
     metadata: { ...metadata, annotations: { ...metadata.annotations, [workloadAnnotation]: copy } },
     spec: {
       ...spec,
@@ -41,7 +42,7 @@ export function buildWithWorkload(
         spec: withStopHooks(mergePod(spec.template.spec as PodSpec, followed, inputs), followed),
       },
     },
-  };
+  });
 }
 
 /** The user's name and instance stay, because NetworkPolicies and monitors select them. `built` are the operator's. */

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';
+import { mountsIn } from '#operator/desired/connection-volume.ts';
 import { buildDeployment } from '#operator/desired/deployment.ts';
 import { followWorkload } from '#operator/desired/workload/follow-workload.ts';
+import { buildWithWorkload } from '#operator/desired/workload/workload-deployment.ts';
 import { hasLostPermission } from '#operator/desired/workload/workload-security.ts';
 import { templateOfWorkload } from '#operator/desired/workload/workload-template.ts';
 import { built, commandOf, listed, objectsOf, type Given } from './followed-pod.ts';
@@ -214,4 +216,29 @@ describe('the containers of a followed pod', () => {
     const own = [{ name: 'own' }];
     expect(claimsOf(built({ ...given, spec: { resourceClaims: own } }))).toEqual([own, undefined]);
   });
+});
+
+test('a pod has one volume for a claim that it mounts several times, and a read-only mount stays read-only', () => {
+  const volumeOf = (name: string, more = {}) => ({ name, persistentVolumeClaim: { claimName: 'data', ...more } });
+  const mounts = { volumeMounts: [{ name: 'models', mountPath: '/models', subPath: 'm' }] };
+  const { pod } = built({
+    container: mounts,
+    pod: { volumes: [volumeOf('models', { readOnly: true })], initContainers: [{ name: 'warm', ...mounts }] },
+    spec: { volumes: [{ ...volumeOf('out'), mountPath: '/out' }] },
+  });
+  const models = { name: 'out', mountPath: '/models', subPath: 'm', readOnly: true };
+  expect(pod.volumes?.filter(({ persistentVolumeClaim }) => persistentVolumeClaim)).toEqual([volumeOf('out')]);
+  expect(pod.containers[0]?.volumeMounts).toEqual(expect.arrayContaining([models, { name: 'out', mountPath: '/out' }]));
+  expect(pod.initContainers?.[0]?.volumeMounts).toEqual([models]);
+});
+
+test("a pool's own claim may be the value store, which the Deployment still shows while the connection is down", () => {
+  const persistentVolumeClaim = { claimName: 'data', readOnly: true };
+  const { pool } = objectsOf({ spec: { volumes: [{ name: 'data', mountPath: '/data', persistentVolumeClaim }] } });
+  const inputs = { replicas: 1, queueNames: ['cpu'], connection: 'arpeggio', defaultImage: 'w:0', valuesClaim: 'data' };
+  const desired = buildWithWorkload(buildDeployment, pool, undefined, inputs);
+  const { volumes = [], containers = [] } = { ...desired.spec.template.spec };
+  expect(volumes.flatMap((each) => each.persistentVolumeClaim ?? [])).toEqual([{ claimName: 'data' }]);
+  expect(containers[0]?.volumeMounts).toContainEqual({ name: 'arpeggio-values', mountPath: '/data', readOnly: true });
+  expect(mountsIn(desired).valuesClaim).toBe('data');
 });
