@@ -10,6 +10,8 @@ export interface PodFacts {
   readonly isUnscheduled: boolean;
   /** The scheduler's message. */
   readonly schedulerMessage?: string;
+  /** Whether the scheduler has made a ResourceClaim for the pod's plain limit of a device. */
+  readonly hasImplicitClaim?: boolean;
   /** The scheduling gate that blocks the pod. Such a pod counts as unscheduled. */
   readonly gate?: string;
   /** The first sidecar or init container that fails to start, and Kubernetes' message about it. */
@@ -41,4 +43,12 @@ export interface PodFacts {
   readonly lastRunMs?: number;
   /** The container's last termination. */
   readonly lastEnd?: { readonly exitCode: number; readonly reason: string; readonly message: string };
+}
+
+/**
+ * Whether the scheduler has found too few free devices by dynamic resource allocation. It names no resource then, also
+ * for a plain limit that a DeviceClass provides.
+ */
+export function lacksClaimedDevices(schedulerMessage = ''): boolean {
+  return schedulerMessage.includes('cannot allocate all claims');
 }

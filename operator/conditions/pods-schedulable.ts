@@ -2,7 +2,7 @@
 // message gives the cause and advice.
 import type { PodsSchedulableReason } from '#core/resources/reasons.ts';
 import type { Verdict } from './condition-list.ts';
-import type { PodFacts } from './pod-facts.ts';
+import { lacksClaimedDevices, type PodFacts } from './pod-facts.ts';
 
 /** Returns whether every pod of a pool has been scheduled to a node. */
 export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {
@@ -17,6 +17,7 @@ export function judgePodsSchedulable(pods: readonly PodFacts[]): Verdict {
     const message = `${count} cannot be scheduled: ${schedulerMessage.replace(/[.\s]+$/, '')}. ${advice}`;
     const lacking = [...schedulerMessage.matchAll(/Insufficient ([\w./-]*\w)/g)];
     const causes = lacking.map(([, name = '']) => ({ reason: 'InsufficientResource', name }));
+    if (lacksClaimedDevices(schedulerMessage)) causes.push({ reason: 'InsufficientResource', name: 'resourceClaims' });
     return { ...verdict('False', 'Unschedulable', message), causes };
   }
   const gates = pods.flatMap(({ gate }) => gate ?? []);

@@ -2,12 +2,14 @@
 // controller writes it, and pools with the adaptive policy read it to release idle pods.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
-import type { PodFacts } from '../conditions/pod-facts.ts';
+import { lacksClaimedDevices, type PodFacts } from '../conditions/pod-facts.ts';
 
 interface DeviceClaim {
   readonly spec: WorkerPool['spec'];
   readonly devices: number;
   readonly hasReadyPod: boolean;
+  /** Whether it waits for devices of dynamic resource allocation (DRA), which are not those of a device plugin. */
+  readonly isDynamic: boolean;
 }
 
 /** A pool that has needed a device this recently gives one up only to a pool that has no pod at all. */
@@ -18,14 +20,19 @@ export class DeviceClaims {
   onChange: (namespace: string) => void = () => undefined;
   readonly #claims = new Map<string, DeviceClaim>();
   readonly #claimedAtMs = new Map<string, number>();
+  /** The pools whose plain limit of a device is provided by DRA. */
+  readonly #withImplicitClaims = new Set<string>();
 
   /** `missingPods` is how many pods the pool's waiting tasks need beyond its ready ones. */
   record(pool: WorkerPool, pods: readonly PodFacts[], missingPods: number, nowMs: number): void {
     const key = keyOf(pool);
     const { spec } = pool;
     const { accelerator } = spec;
+    if (pods.some(({ hasImplicitClaim }) => hasImplicitClaim)) this.#withImplicitClaims.add(key);
+    else this.#withImplicitClaims.delete(key);
     const lacking = pods.filter(
-      ({ schedulerMessage }) => accelerator && schedulerMessage?.includes(accelerator.resource),
+      ({ schedulerMessage: text }) =>
+        accelerator && (lacksClaimedDevices(text) || text?.includes(accelerator.resource)),
     );
     const devices = Math.min(lacking.length, missingPods) * (accelerator?.count ?? 0);
     if (devices <= 0) {
@@ -34,7 +41,8 @@ export class DeviceClaims {
     }
     const before = this.#claims.get(key);
     const hasReadyPod = pods.some(({ isReady }) => isReady);
-    this.#claims.set(key, { spec, devices, hasReadyPod });
+    const isDynamic = lacking.some(({ schedulerMessage }) => lacksClaimedDevices(schedulerMessage));
+    this.#claims.set(key, { spec, devices, hasReadyPod, isDynamic });
     this.#claimedAtMs.set(key, nowMs);
     if (before?.devices !== devices || before.hasReadyPod !== hasReadyPod) this.onChange(pool.metadata.namespace);
   }
@@ -45,14 +53,17 @@ export class DeviceClaims {
     const { metadata, spec } = pool;
     if (spec.accelerator === undefined || this.#claims.has(ownKey)) return 0;
     const isProtected = nowMs - (this.#claimedAtMs.get(ownKey) ?? -Infinity) < protectedForMs;
+    const isDynamic = spec.accelerator.claim !== undefined || this.#withImplicitClaims.has(ownKey);
     const devices = [...this.#claims]
-      .filter(([key, claim]) => nameOf(key).namespace === metadata.namespace && mayShareDevices(spec, claim.spec))
+      .filter(([, claim]) => suitsClaim(isDynamic, spec, claim))
+      .filter(([key, claim]) => nameOf(key).namespace === metadata.namespace && mayShareNodes(spec, claim.spec))
       .reduce((sum, [, claim]) => (isProtected && claim.hasReadyPod ? sum : sum + claim.devices), 0);
     return Math.ceil(devices / spec.accelerator.count);
   }
 
   forget(key: string): void {
     this.#claimedAtMs.delete(key);
+    this.#withImplicitClaims.delete(key);
     this.#withdraw(key);
   }
 
@@ -61,18 +72,18 @@ export class DeviceClaims {
   }
 }
 
-/** False if the specs rule out that a device of one pool suits the other. */
-function mayShareDevices(one: WorkerPool['spec'], other: WorkerPool['spec']): boolean {
+/** False if the specs rule out that a node of one pool suits the other. */
+function mayShareNodes(one: WorkerPool['spec'], other: WorkerPool['spec']): boolean {
   const products = one.accelerator?.products;
   const otherProducts = other.accelerator?.products;
   return (
-    pluginResourceOf(one) === pluginResourceOf(other) &&
     (products?.some((product) => otherProducts?.includes(product) ?? true) ?? true) &&
     Object.entries(one.nodeSelector ?? {}).every(([label, value]) => (other.nodeSelector?.[label] ?? value) === value)
   );
 }
 
-/** The devices of a resource claim are not those of a device plugin. */
-function pluginResourceOf({ accelerator }: WorkerPool['spec']): string | undefined {
-  return accelerator?.claim === undefined ? accelerator?.resource : undefined;
+/** A plain limit may be met by a device plugin on one node and by DRA on another. A resource claim needs DRA. */
+function suitsClaim(isDynamic: boolean, { accelerator }: WorkerPool['spec'], claim: DeviceClaim): boolean {
+  const wanted = claim.spec.accelerator;
+  return accelerator?.resource === wanted?.resource && (isDynamic ? claim.isDynamic : wanted?.claim === undefined);
 }

@@ -84,6 +84,8 @@ export interface Pod extends KubeObject {
     readonly reason?: string;
     readonly message?: string;
     readonly conditions?: readonly ObservedCondition[];
+    /** Present if a DeviceClass provides a device for which the pod has a plain limit. */
+    readonly extendedResourceClaimStatus?: { readonly resourceClaimName: string };
     readonly initContainerStatuses?: readonly ContainerStatus[];
     readonly containerStatuses?: readonly ContainerStatus[];
   };

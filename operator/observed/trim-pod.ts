@@ -44,6 +44,7 @@ const podFields: FieldMask<Pod> = {
     reason: true,
     message: true,
     conditions: { type: true, status: true, reason: true, message: true, lastTransitionTime: true },
+    extendedResourceClaimStatus: { resourceClaimName: true },
     initContainerStatuses: containerStatus,
     containerStatuses: containerStatus,
   },

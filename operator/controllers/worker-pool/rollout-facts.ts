@@ -4,7 +4,7 @@ import { defined } from '#core/base/defined.ts';
 import type { TemplateFailure } from '#core/resources/worker-pool/template-status.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { reportCause } from '#core/reports/why/status-causes.ts';
-import type { PodFacts } from '../../conditions/pod-facts.ts';
+import { lacksClaimedDevices, type PodFacts } from '../../conditions/pod-facts.ts';
 import type { PoolProblem } from '../../conditions/pool-ready-facts.ts';
 import { findPoolProblem } from '../../conditions/pool-ready.ts';
 import { judgeStuck } from '../../conditions/pool-stuck.ts';
@@ -68,7 +68,10 @@ export function rolloutFactsOf(pool: WorkerPool, seen: RolloutObservation, nowMs
 
 /** A pod whose PersistentVolumeClaim is gone is unscheduled too, and would be so on an empty node. */
 function isLackOfRoom(schedulerMessage = ''): boolean {
-  return /Insufficient|Too many pods|free ports|anti-affinity/.test(schedulerMessage);
+  return (
+    /Insufficient|Too many pods|free ports|anti-affinity/.test(schedulerMessage) ||
+    lacksClaimedDevices(schedulerMessage)
+  );
 }
 
 /** Until when a quota counts a pod that is stuck terminating: one more grace period. NaN unless it is terminating. */

@@ -93,6 +93,7 @@ const disruptions: ReadonlyMap<string | undefined, (node: string, detail: string
   ['PreemptionByScheduler', (node) => `its pod was preempted on ${node}`],
   ['EvictionByEvictionAPI', (node) => `its pod was evicted from ${node} (by a drain or an autoscaler)`],
   ['DeletionByTaintManager', (node) => `its pod was evicted from ${node} (by a taint)`],
+  ['DeletionByDeviceTaintManager', (node) => `its pod was evicted from ${node} (by a taint of its device)`],
   ['DeletionByPodGC', (node) => `${node} was lost`],
   [
     'TerminationByKubelet',

@@ -34,6 +34,7 @@ export function podFactsOf(pod: Pod): PodFacts {
     ...defined({ container: metadata.annotations?.[defaultContainerAnnotation] }),
     ...containerFactsOf(worker),
     ...attachmentOf(pod),
+    ...(pod.status?.extendedResourceClaimStatus && { hasImplicitClaim: true }),
     ...defined({ lastRunMs: durationOf(worker.lastState?.terminated) }),
     ...(worker.started === true ? { hasStarted: true } : {}),
   };

@@ -2,12 +2,17 @@
 // start lasts until the test starts a worker for it.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
-import type { WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
+import { formatWhyOnOneLine } from '#core/reports/why/combine-explanations.ts';
+import { whyPool } from '#core/reports/why/pools/why-pool.ts';
+import type { WorkerPool, WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import { decodeCheckpoint } from '#core/pools/scaling/adaptive/checkpoint.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
+import { containerEndsOf } from '#operator/observed/diagnoses/container-terminations.ts';
+import type { Pod } from '#operator/observed/observed-objects.ts';
+import { trimPod } from '#operator/observed/trim-pod.ts';
 import type { RunningOperator } from '#operator/operator.ts';
 import { runPython } from '../../support/celery/celery.ts';
 import { withBroker } from '../../support/connection.ts';
@@ -112,40 +117,123 @@ test.each([
   },
 );
 
-test('an idle pod that adaptive autoscaling keeps warm gives up its GPU to another pool whose task is waiting for one', async () => {
-  const connection = server.connection(5);
-  const space = await openTestNamespace(cluster.api, 'adaptive-gpu', connection);
-  // The cluster has one GPU of this product.
-  const accelerator = { products: ['NVIDIA-L4'] };
-  const send = (queue: string) => {
-    const call = { task: 'add', argsText: '[1,2]' as JsonText, kwargsText: '{}' as JsonText, id: randomUUID() };
-    const text = encodeTaskMessage({ ...call, queue, deliveryTag: call.id });
-    return new RedisBroker(brokerOf(connection)).publish([{ queue, priority: 0, text }]);
-  };
-  const policies = { warm: { policy: 'Adaptive', targetWait: '1s', scaleDownDelay: '1s', maxIdle: '10m' }, needy: {} };
-  for (const [name, policy] of Object.entries(policies)) {
-    await space.create('TaskQueue', name, {});
-    await space.create('WorkerPool', name, { queues: [name], accelerator, autoscaling: { maxReplicas: 1, ...policy } });
-  }
-  // A handful of tasks would not keep the pod.
-  for (let count = 0; count < 30; count += 1) await send('warm');
-  const podUid = await slowPod(space, 'warm', 3_000);
-  const worker = await startWorker({ connection, tasks, queues: 'warm', concurrency: 1, podUid });
+/**
+ * Publishes one GPU by dynamic resource allocation. A pool gets it by the claim `gpu`, or by a limit for `resource`.
+ * `taint` evicts its pod.
+ */
+async function publishDevice(space: TestNamespace, resource: string) {
+  const { api } = cluster;
+  const { name } = space;
+  const group = '/apis/resource.k8s.io/v1';
+  const driver = `${name}.example.com`;
+  const create = (path: string, spec: object) => api.expect('POST', `${group}/${path}`, { metadata: { name }, spec });
+  const selectors = [{ cel: { expression: `device.driver == "${driver}"` } }];
+  await create('deviceclasses', { selectors, extendedResourceName: resource });
+  const pool = { name, generation: 1, resourceSliceCount: 1 };
+  await create('resourceslices', { driver, pool, nodeName: 'gpu-2', devices: [{ name: 'gpu' }] });
   onTestFinished(async () => {
-    await worker.stop('SIGKILL');
+    for (const kind of ['resourceslices', 'deviceclasses']) await api.expect('DELETE', `${group}/${kind}/${name}`);
   });
-  await expect.poll(async () => (await statusOf(space, 'warm')).lastDecision?.reason, patiently).toBe('KeptWarm');
-  await expect
-    .poll(async () => (await statusOf(space, 'warm')).lastDecision?.message, patiently)
-    .toContain('autoscaling.maxIdle lets spare pods stay for up to 10m');
+  const requests = [{ name: 'gpu', exactly: { deviceClassName: name } }];
+  await create(`namespaces/${name}/resourceclaimtemplates`, { spec: { devices: { requests } } });
+  const tainted = { spec: { devices: [{ name: 'gpu', taints: [{ key: 'broken', effect: 'NoExecute' }] }] } };
+  const tolerations = [{ operator: 'Exists' }];
+  return {
+    'a plain limit': { accelerator: { resource }, tolerations },
+    'a claim': {
+      accelerator: { resource, claim: 'gpu' },
+      resourceClaims: [{ name: 'gpu', resourceClaimTemplateName: name }],
+      tolerations,
+    },
+    taint: () => api.call('PATCH', `${group}/resourceslices/${name}`, tainted, 'application/merge-patch+json'),
+  };
+}
 
-  await send('needy');
-  await expect
-    .poll(async () => (await statusOf(space, 'warm')).lastDecision, patiently)
-    .toMatchObject({ replicas: 0, message: 'its idle pods gave their devices to another pool' });
-  await expect
-    .poll(async () => (await statusOf(space, 'needy')).conditions, patiently)
-    .toContainEqual(expect.objectContaining({ type: 'PodsSchedulable', reason: 'AllScheduled' }));
+test.for([
+  ['the device plugin', 'the device plugin', 5],
+  ['a plain limit', 'a claim', 7],
+  ...inFullRun(['a claim', 'a claim', 8] as const, ['a claim', 'a plain limit', 9] as const),
+] as const)(
+  'an idle pod that adaptive autoscaling keeps warm gives up its GPU from %s to a pool that waits for one from %s',
+  async ([held, wanted, at]) => {
+    const connection = server.connection(at);
+    const space = await openTestNamespace(cluster.api, `adaptive-gpu-${at}`, connection);
+    const ways = {
+      // The cluster has one GPU of this product.
+      'the device plugin': { accelerator: { products: ['NVIDIA-L4'] } },
+      ...(await publishDevice(space, `example.com/gpu-${at}`)),
+    };
+    const send = (queue: string) => {
+      const call = { task: 'add', argsText: '[1,2]' as JsonText, kwargsText: '{}' as JsonText, id: randomUUID() };
+      const text = encodeTaskMessage({ ...call, queue, deliveryTag: call.id });
+      return new RedisBroker(brokerOf(connection)).publish([{ queue, priority: 0, text }]);
+    };
+    const policies = {
+      warm: { policy: 'Adaptive', targetWait: '1s', scaleDownDelay: '1s', maxIdle: '10m' },
+      needy: {},
+    };
+    for (const [name, policy] of Object.entries(policies)) {
+      await space.create('TaskQueue', name, {});
+      await space.create('WorkerPool', name, {
+        queues: [name],
+        ...ways[name === 'warm' ? held : wanted],
+        autoscaling: { maxReplicas: 1, ...policy },
+      });
+    }
+    // A handful of tasks would not keep the pod.
+    for (let count = 0; count < 30; count += 1) await send('warm');
+    const podUid = await slowPod(space, 'warm', 3_000);
+    const worker = await startWorker({ connection, tasks, queues: 'warm', concurrency: 1, podUid });
+    onTestFinished(async () => {
+      await worker.stop('SIGKILL');
+    });
+    await expect.poll(async () => (await statusOf(space, 'warm')).lastDecision?.reason, patiently).toBe('KeptWarm');
+    await expect
+      .poll(async () => (await statusOf(space, 'warm')).lastDecision?.message, patiently)
+      .toContain('autoscaling.maxIdle lets spare pods stay for up to 10m');
+
+    await send('needy');
+    await expect
+      .poll(async () => (await statusOf(space, 'warm')).lastDecision, patiently)
+      .toMatchObject({ replicas: 0, message: 'its idle pods gave their devices to another pool' });
+    await expect
+      .poll(async () => (await statusOf(space, 'needy')).conditions, patiently)
+      .toContainEqual(expect.objectContaining({ type: 'PodsSchedulable', reason: 'AllScheduled' }));
+  },
+);
+
+test("`why` names the pool that holds a claimed GPU, and an eviction for that device's taint is named as that", async () => {
+  const { api } = cluster;
+  const space = await openTestNamespace(api, 'tainted-gpu', server.connection(10));
+  const device = await publishDevice(space, 'example.com/tainted');
+  const spec = { queues: ['work'], replicas: 1, ...device['a claim'] };
+  const path = `/api/v1/namespaces/${space.name}/pods`;
+  await space.create('TaskQueue', 'work', {});
+  await space.create('WorkerPool', 'holder', spec);
+  const running = async () =>
+    ((await api.expect('GET', `${path}?fieldSelector=status.phase%3DRunning`)) as { items: Pod[] }).items[0];
+  const { metadata } = await vi.waitUntil(running, patiently);
+
+  await space.create('WorkerPool', 'waiting', spec);
+  const why = async () => {
+    const pools = (await Promise.all(
+      ['waiting', 'holder'].map((name) => readObject(api, 'WorkerPool', space.name, name)),
+    )) as unknown as [WorkerPool, WorkerPool];
+    return formatWhyOnOneLine(whyPool(pools[0], { pools, queues: [] }));
+  };
+  await expect.poll(why, patiently).toContain('These WorkerPools of the namespace hold example.com/tainted: holder');
+
+  // The finalizer keeps the pod's last status.
+  const finalize = (finalizers: string[]) =>
+    api.call('PATCH', `${path}/${metadata.name}`, { metadata: { finalizers } }, 'application/merge-patch+json');
+  await finalize(['example.com/test']);
+  onTestFinished(async () => void (await finalize([])));
+  await device.taint();
+  const causes = async () =>
+    containerEndsOf(trimPod((await api.expect('GET', `${path}/${metadata.name}`)) as Pod), true).map(
+      ({ cause }) => cause,
+    );
+  await expect.poll(causes, patiently).toEqual(['its pod was evicted from node gpu-2 (by a taint of its device)']);
 });
 
 test('a WorkerPool with `maxIdle` is refused unless its autoscaling policy is Adaptive', async () => {

@@ -79,8 +79,10 @@ function describeDeviceHolders(
   pools: readonly ObservedPool[],
 ): string {
   const resource = spec.accelerator?.resource;
-  const isLacking = fault.causes?.some(({ reason, name }) => reason === 'InsufficientResource' && name === resource);
-  if (isLacking !== true) return '';
+  const isLacking = fault.causes?.some(
+    ({ reason, name }) => reason === 'InsufficientResource' && (name === resource || name === 'resourceClaims'),
+  );
+  if (resource === undefined || isLacking !== true) return '';
   const holders = pools
     .filter((other) => other.metadata.name !== metadata.name && other.spec.accelerator?.resource === resource)
     .map((other) => ({ other, count: scheduledPodsOf(other) * (other.spec.accelerator?.count ?? 0) }))

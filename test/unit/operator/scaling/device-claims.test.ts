@@ -50,3 +50,18 @@ test('a pool with GPUs from a resource claim keeps its pods when another pool wa
   claims.record(pool('b'), [pending()], 1, 0);
   expect(claims.podsClaimedFrom(pool('claimed', { accelerator: { ...gpu, claim: 'gpu' } }), 0)).toBe(0);
 });
+
+const claimed = { accelerator: { ...gpu, claim: 'gpu' } };
+
+test.each([
+  ['a resource claim', 'a resource claim', claimed, claimed, ready, 1],
+  ['a resource claim', "a DeviceClass's plain limit", claimed, {}, { ...ready, hasImplicitClaim: true }, 1],
+  ["a DeviceClass's plain limit", 'a resource claim', {}, claimed, ready, 1],
+  ['a resource claim', 'a device plugin', claimed, {}, ready, 0],
+] as const)('a pool that waits for %s asks a pool with %s only for a GPU that it can use', (...row) => {
+  const [, , waiting, holding, pod, expected] = row;
+  const claims = new DeviceClaims();
+  claims.record(pool('a', holding), [pod], 0, 0);
+  claims.record(pool('b', waiting), [pending('0/1 nodes are available: 1 cannot allocate all claims.')], 1, 0);
+  expect(claims.podsClaimedFrom(pool('a', holding), 0)).toBe(expected);
+});
