@@ -6,7 +6,6 @@ starts, and closed after it exits.
 
 from __future__ import annotations
 
-import atexit
 import contextlib
 import functools
 import os
@@ -67,14 +66,16 @@ def run_worker(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, command: C
     """`sys.argv` has the arguments of `celery -A app worker …`. Returns what Celery's `main` returns."""
     argv = sys.argv[1:]
     pod.app_name = argv[1]
-    with worker_in_pod(pod, guard, gpu_monitor, pod.app_name) as parts, contextlib.ExitStack() as importing:
+    with contextlib.ExitStack() as last, worker_in_pod(pod, guard, gpu_monitor, pod.app_name) as parts:
+        last.callback(parts.replacement.restart_if_replaced)
+        importing = contextlib.ExitStack()
         if FUTILE_VARIABLE in os.environ:  # The pod stays ready in a restart, and without a lease is unresponsive.
             importing.enter_context(parts.startup.renewing_lease())
             signals.celeryd_init.connect(lambda **_: importing.close(), weak=False)
         parts.replacement.command = command
-        atexit.register(parts.replacement.restart_if_replaced)  # It runs after the app's own functions.
         sys.argv = command_of(pod, argv)
-        return _run_celery()
+        with importing:
+            return _run_celery()
 
 
 @contextlib.contextmanager
@@ -94,6 +95,7 @@ def worker_in_pod(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, app_pat
             refuse_release(f'has no {", ".join(missing)}, which Arpeggio needs')
         check_signatures(replacements)
         replace_all(replacements)
+        parts.startup.await_cuda()
         parts.logs.begin()
         _connect_signals(parts)
         if gpus:
@@ -234,6 +236,8 @@ def _maintain_lease(parts: WorkerParts, consumer: Consumer) -> None:
         if parts.pod.acks_late:  # Otherwise nobody would run its tasks again.
             parts.locked_out.exit_if_due()
         try:
+            if parts.pod.pool_type != 'prefork' and not has_task():
+                parts.dead_contexts.check_while_idle()
             parts.replacement.restart_if_due()
             parts.kill_times.enforce()
             parts.conclusion.complete_overdue()

@@ -171,7 +171,7 @@ class WorkerParts:
         self.terminations = StoredTerminations(self.schedule)
         self.startup = StartupHooks(pod)
         self.replacement = ProcessReplacement(self)
-        self.dead_contexts = DeadContexts(self.replacement)
+        self.dead_contexts = DeadContexts(self.replacement, self.startup.cuda)
         self.kill_times = KillTimes(self)
         self.intake.slots = lambda: min(self.startup.slots(), instructions.max_slots, self.replacement.max_slots())
         self.lease = Lease(pod, in_flight, instructions, self.intake, isolation, self.work, self.startup)

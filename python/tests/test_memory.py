@@ -198,6 +198,19 @@ def test_a_failed_task_frees_a_cycle_that_a_collection_has_promoted(generations,
         ('Out of memory allocating 8,000,000,000 bytes (allocated so far: 0 bytes).', True),
         ('RESOURCE_EXHAUSTED: Out of memory while trying to allocate 7406166528 bytes.', True),
         ('BFCArena::AllocateRawInternal Failed to allocate memory for requested buffer of size 939524096', True),
+        ('CUDA failed with error out of memory', True),
+        ('CUDA driver error: out of memory', True),
+        ('HIP error: out of memory', True),
+        ('Triton Error [CUDA]: out of memory', True),
+        ('cuMemAlloc failed: out of memory', True),
+        ('NVML_SUCCESS == r INTERNAL ASSERT FAILED at "../c10/cuda/CUDACachingAllocator.cpp":830, please report', True),
+        ('failed to allocate memory [Op:AddV2]', True),
+        ('failed to allocate memory\n\t [[{{node model/add}}]]', True),
+        ('cuDNN error: CUDNN_STATUS_INTERNAL_ERROR_DEVICE_ALLOCATION_FAILED', True),
+        ('Allocation on device 0 would exceed allowed memory. (out of memory)', True),
+        ('cuFFT error: CUFFT_ALLOC_FAILED', True),
+        ('CUDA failed with error device-side assert triggered', False),
+        ('failed to allocate memory for the XML parser', False),
         ('RESOURCE_EXHAUSTED: Quota exceeded', False),
         ("OOM command not allowed when used memory > 'maxmemory'", False),
         ('out of memory for query result', False),
@@ -205,6 +218,12 @@ def test_a_failed_task_frees_a_cycle_that_a_collection_has_promoted(generations,
 )
 def test_only_the_messages_of_gpu_libraries_count_as_out_of_gpu_memory(message, expected):
     assert failed_tasks.is_out_of_gpu_memory(RuntimeError(message)) is expected
+
+
+@pytest.mark.parametrize(('module', 'expected'), [('torch', True), ('torch.cuda', True), ('redis.exceptions', False)])
+def test_the_out_of_memory_error_of_pytorch_counts_whatever_its_message(module, expected):
+    kind = type('OutOfMemoryError', (RuntimeError,), {'__module__': module})
+    assert failed_tasks.is_out_of_gpu_memory(kind('no room')) is expected
 
 
 def split(items, fits, name='embed', results=list, error=RuntimeError, **options):

@@ -73,6 +73,30 @@ describe('a task that leaves its CUDA context dead', () => {
     expect((await notes()).toSorted()).toEqual(['[1, 2, 3, 5000]', '[1]', '[2]', '[3]', '[5000]']);
   });
 
+  test.for([
+    ['prefork', 'WhenFreed'],
+    ['solo', 'WhenFreed'],
+    ['prefork', 'InHook'],
+  ] as const)(
+    'ends once, with its own error and retries, if its process would abort (%s, %s)',
+    async (row, context) => {
+      const [pool, when] = row;
+      const { workflows, uid, worker, notes, resultOf } = await startGpuPod(redis.connection(), context, { pool });
+      const { state, result } = await workflows.run({ task: 'abort_if_freed', args: [uid, when] });
+      expect([state, result]).toEqual(['Failed', expect.stringContaining('device-side assert')]);
+      await resultOf('look_up', 1);
+      expect([(await notes()).length, worker.child.exitCode]).toEqual([2, null]);
+      expect(worker.output().includes('SIGABRT')).toBe(when === 'InHook');
+      expect(worker.output()).not.toContain('Task handler raised error');
+    },
+  );
+
+  test('has its process replaced also if the context is not the primary one', async (context) => {
+    const { resultOf, replaced } = await startGpuPod(redis.connection(), context, {});
+    expect(await resultOf('break_own_context')).not.toBe(await resultOf('name_process'));
+    await expect.poll(replaced).toMatchObject({ cudaError: 'CUDA_ERROR_ILLEGAL_ADDRESS' });
+  });
+
   test('makes an attached solo worker exit', async (context) => {
     const { workflows, worker } = await startGpuPod(redis.connection(), context, { pool: 'solo', attached: true });
     expect(await workflows.run(bad)).toMatchObject({ state: 'Failed' });
@@ -87,6 +111,16 @@ describe('a task that leaves its CUDA context dead', () => {
     expect(await resultOf('write_with_cupy', false)).not.toBe(first);
     await expect.poll(replaced).toMatchObject({ cudaError: 'CUDA_ERROR_ILLEGAL_ADDRESS' });
   });
+});
+
+test("a process is replaced after vLLM's EngineDeadError, and not after another library's", async (context) => {
+  const { workflows, resultOf, replaced } = await startGpuPod(redis.connection(), context, {});
+  const first = await resultOf('name_process');
+  await workflows.run({ task: 'generate', args: ['chess.engine'] });
+  const { state, result } = await workflows.run({ task: 'generate', args: ['vllm.v1.engine.exceptions'] });
+  expect([state, result]).toEqual(['Failed', expect.stringContaining(first as string)]);
+  expect(await resultOf('name_process')).not.toBe(first);
+  await expect.poll(replaced).toMatchObject({ count: 1, task: 'generate', cudaError: 'EngineDeadError' });
 });
 
 describe('the check of the CUDA context', () => {

@@ -34,10 +34,31 @@ def look_up(token):
     return process()
 
 
+def look_up_pinned(token):
+    on_host = torch.tensor([token]).pin_memory()
+    index = on_host.to('cuda', non_blocking=True)
+    return torch.nn.functional.embedding(index, torch.ones(1000, 4, device='cuda')).sum().item()
+
+
+class NotesHooks(app.Task):
+    def on_retry(self, exc, task_id, args, *_):
+        self.on_failure(exc, task_id, args)
+
+    def on_failure(self, exc, _task_id, args, *_):
+        note(args[0], type(exc).__name__)
+        if args[1] == 'InHook':
+            os.abort()
+
+
+@app.task(name='abort_if_freed', base=NotesHooks, autoretry_for=(RuntimeError,), max_retries=1, default_retry_delay=0)
+def abort_if_freed(_key, _when):
+    return look_up_pinned(5000)
+
+
 @app.task(name='look_up_all', base=BatchTask, batch_size=4, batch_wait=1)
 def look_up_all(tokens, key):
     note(key, str(tokens))
-    return [look_up(token) for token in tokens]
+    return [look_up_pinned(token) for token in tokens]
 
 
 @app.task(name='look_up_or_default')
@@ -59,6 +80,39 @@ def look_up_until_broken(key):
     if note(key, process()) == 1:
         notes.blpop(f'test:{key}:broken')
     return look_up(1)
+
+
+@app.task(name='choose_device')
+def choose_device():
+    return look_up(1) and 'cuda' if torch.cuda.is_available() else 'cpu'
+
+
+# Writes to the address 8.
+ILLEGAL_KERNEL = b""".version 6.0
+.target sm_70
+.address_size 64
+.entry fault() { .reg .b64 %at; mov.b64 %at, 8; st.global.u64 [%at], %at; ret; }"""
+
+
+@app.task(name='break_own_context')
+def break_own_context():
+    """Like `pycuda.autoinit`, it creates a context that is not the primary one."""
+    cuda, (context, module, kernel) = ctypes.CDLL('libcuda.so.1'), (ctypes.c_void_p() for _ in range(3))
+    assert not (cuda.cuInit(0) or cuda.cuCtxCreate_v2(ctypes.byref(context), 0, 0))
+    if hasattr(cuda, 'standInFault'):
+        cuda.standInFault(700)
+    else:
+        assert not cuda.cuModuleLoadData(ctypes.byref(module), ILLEGAL_KERNEL)
+        assert not cuda.cuModuleGetFunction(ctypes.byref(kernel), module, b'fault')
+        cuda.cuLaunchKernel(kernel, 1, 1, 1, 1, 1, 1, 0, None, None, None)
+        cuda.cuCtxSynchronize()
+    return process()
+
+
+@app.task(name='generate')
+def generate(module):
+    """Raises what vLLM does once its engine's process has died, inside an error of the app."""
+    raise ValueError(process()) from type('EngineDeadError', (Exception,), {'__module__': module})()
 
 
 @app.task(name='refuse')

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { expect, type TestContext } from 'vitest';
 import { CeleryWorkflows } from '../support/celery/celery-workflows.ts';
 import type { TestConnection } from '../support/connection.ts';
+import { setDriverState, type DriverState } from '../support/gpus/stand-in-driver.ts';
 import { startLaunched, type LaunchOptions } from '../support/launched-celery.ts';
 import { sharedTempFolder } from '../support/vitest/shared-temp-folder.ts';
 import { gpuMachine } from './machine.ts';
@@ -23,7 +24,7 @@ export async function startGpuPod(
     podUid: uid,
     queues: [uid],
     ...options,
-    env: { ...env, ARPEGGIO_STATE_DIR: sharedTempFolder() },
+    env: { ...env, ...options.env, ARPEGGIO_STATE_DIR: sharedTempFolder() },
   });
   const workflows = await CeleryWorkflows.open(connection, uid);
   onTestFinished(async () => {
@@ -31,11 +32,19 @@ export async function startGpuPod(
     workflows.close();
   });
   const notes = () => workflows.redis.lrange(`test:${uid}`, 0, -1);
+  /** The lease of the pod's latest worker. */
+  const lease = async (): Promise<{ replaced?: unknown }> => {
+    const text = await workflows.brokerKeys.get(`arp:w:${uid}.${await workflows.brokerKeys.get(`arp:i:${uid}`)}`);
+    return JSON.parse(text ?? '{}') as { replaced?: unknown };
+  };
   return {
     uid,
+    lease,
     worker,
     workflows,
     notes,
+    /** Sets what the stand-in driver answers. */
+    setDriver: (state: DriverState) => setDriverState(env['GPU_STAND_IN'] as string, state),
     untilNoted: () => expect.poll(notes).not.toEqual([]),
     /** The result of a task that must succeed. */
     resultOf: async (task: string, ...args: unknown[]): Promise<unknown> => {
@@ -44,9 +53,6 @@ export async function startGpuPod(
       return JSON.parse(result);
     },
     /** What the lease of the pod's latest worker says about replaced processes. */
-    replaced: async (): Promise<unknown> => {
-      const lease = await workflows.brokerKeys.get(`arp:w:${uid}.${await workflows.brokerKeys.get(`arp:i:${uid}`)}`);
-      return (JSON.parse(lease ?? '{}') as { replaced?: unknown }).replaced;
-    },
+    replaced: async (): Promise<unknown> => (await lease()).replaced,
   };
 }

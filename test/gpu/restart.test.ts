@@ -1,3 +1,4 @@
+import { delimiter, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { celeryPython, forRelease, withCeleryBatches } from '../support/celery/celery.ts';
 import { OLDEST_PYTHON } from '../support/python/interpreters.ts';
@@ -18,6 +19,50 @@ test('a restarted worker has a lease while it imports its app, so that it does n
   await workflows.redis.del(`test:${uid}:loading`);
   await resultOf('look_up', 1);
   await expect.poll(lease).not.toHaveProperty('isLoading');
+});
+
+test.skipIf(isRealGpu).for(['prefork', 'solo'] as const)(
+  "under MPS, an idle process is replaced after another client's fault, and its successor waits until CUDA starts (%s)",
+  async (pool, context) => {
+    const env = { CUDA_MPS_PIPE_DIRECTORY: '/mps' };
+    const { resultOf, setDriver, worker } = await startGpuPod(redis.connection(), context, { pool, env });
+    expect(await resultOf('choose_device')).toBe('cuda');
+    const first = await resultOf('name_process');
+    setDriver({ cuda: 807 });
+    await expect.poll(worker.output).toContain('CUDA does not start (CUDA_ERROR_MPS_SERVER_NOT_READY)');
+    const device = resultOf('choose_device');
+    setDriver({});
+    expect([await device, await resultOf('name_process')]).toEqual([
+      'cuda',
+      expect.not.stringContaining(first as string),
+    ]);
+  },
+);
+
+test.skipIf(isRealGpu).for(['prefork', 'solo'] as const)(
+  'a replaced process takes no task on the CPU while CUDA does not start, and its lease says why (%s)',
+  async (pool, context) => {
+    const { resultOf, setDriver, workflows, lease } = await startGpuPod(redis.connection(), context, { pool });
+    await resultOf('look_up', 1);
+    setDriver({ cuda: 807 });
+    await workflows.run(bad);
+    const device = resultOf('choose_device');
+    const startupError = expect.stringContaining('CUDA_ERROR_MPS_SERVER_NOT_READY') as unknown;
+    await expect.poll(lease).toMatchObject({ startupError });
+    setDriver({});
+    expect(await device).toBe('cuda');
+    await expect.poll(lease).not.toHaveProperty('startupError');
+  },
+);
+
+test('a restart runs the exit functions that were registered before the launcher started, and waits for none for ever', async (context) => {
+  const env = {
+    PYTHONPATH: [join(import.meta.dirname, 'agent'), (await gpuMachine()).env['PYTHONPATH']].join(delimiter),
+  };
+  const { workflows, resultOf, worker } = await startGpuPod(redis.connection(), context, { pool: 'solo', env });
+  await workflows.run(bad);
+  await resultOf('look_up', 1);
+  expect(worker.output().match(/the agent has flushed/g)).toHaveLength(1);
 });
 
 // From Python 3.12 on, asyncio hides the fault.

@@ -14,7 +14,7 @@ const report = {
     .max(100)
     .exactOptional()
     .describe(
-      "The error of the dead CUDA context. Absent if the task was killed after a cancel or its step's timeLimit.",
+      "The error of the dead CUDA context or vLLM engine. Absent if the task was killed after a cancel or its step's timeLimit.",
     ),
 };
 

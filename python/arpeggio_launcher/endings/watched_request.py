@@ -12,13 +12,14 @@ from typing import TYPE_CHECKING, Any, Callable, Iterator
 
 from billiard.einfo import ExceptionInfo
 from celery.app import trace
-from celery.exceptions import TaskRevokedError, TimeLimitExceeded
+from celery.exceptions import TaskRevokedError, TimeLimitExceeded, WorkerLostError
 from celery.worker import state as worker_state
 from celery.worker.request import Request
 
 from ..cluster_clock import cluster_clock
 from ..consuming.call_state import state_of
 from ..consuming.running_tasks import snapshot_of
+from ..pod_status import log
 from ..shared_with_operator import NO_SECOND_RUN
 from ..step_ids import LOST_ERRORS, is_of_workflow, step_id_of
 from .ending import Ending, Settlement, ending_by, error_in, storable
@@ -85,6 +86,8 @@ class WatchedRequest(Request):
 
     def on_failure(self, exc_info: ExceptionInfo, *args: Any, **kwargs: Any) -> Any:
         if not self.arpeggio_stopped_as:  # Otherwise an exit is that of the process which the worker has ended.
+            if _conclude_if_lost_after_raising(self, error_in(exc_info)):
+                return None
             exc_info = storable(exc_info)
             if not self.arpeggio_has_ended:
                 self.arpeggio_conclusion.kills.explain(exc_info, error_in(exc_info), self.arpeggio_kills_before)
@@ -151,6 +154,19 @@ def _conclude_if_in_hooks(request: WatchedRequest) -> None:
     may_repeat = conclusion.requeues.is_late(request.task) and not step_id_of(request.id, request.request_dict)
     if not may_repeat:
         conclude_if_ended(request)
+
+
+def _conclude_if_lost_after_raising(request: WatchedRequest, error: BaseException) -> bool:
+    """The task has stored its own error or sent its retry. Celery would store another, and call errbacks again."""
+    hooks = request.arpeggio_conclusion.final_hooks
+    ending = hooks.ending_of(request) if hooks and isinstance(error, WorkerLostError) else None
+    if not ending or ending.state == 'Returned' or not conclude_if_ended(request):
+        return False
+    log(f'{request.name}[{request.id}] keeps its outcome, although its process died afterwards: {error}')
+    if 'error' in ending.details:
+        event = 'task-retried' if ending.state == 'Retrying' else 'task-failed'
+        request.send_event(event, exception=ending.details['error'], traceback='')
+    return True
 
 
 def conclude_if_ended(request: WatchedRequest) -> bool:

@@ -6,11 +6,14 @@ exits instead, since only its container's command can start it.
 
 from __future__ import annotations
 
+import atexit
 import contextlib
+import faulthandler
 import fcntl
 import json
 import os
 import sys
+import threading
 import time
 from typing import TYPE_CHECKING, Any, Callable, NoReturn
 
@@ -22,6 +25,8 @@ from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.running_tasks import running_requests
 from ..pod_status import log
+from ..startup.cuda_start import uses_mps
+from ..startup.native_threads import allocate_lock, start_new_thread
 from ..suspects.causes import record_cause
 
 if TYPE_CHECKING:
@@ -33,6 +38,9 @@ FUTILE_VARIABLE = 'ARPEGGIO_FUTILE_RESTARTS'
 MAX_BACKOFF_SECONDS = 60
 # After the last task has ended: the time for its acknowledgement if other tasks still run, and for Celery's shutdown.
 SETTLE_SECONDS, SHUTDOWN_SECONDS = 2, 20
+# For all exit functions together. Sentry's waits two seconds for its last events.
+EXIT_SECONDS = 5
+IDLE_CHECK_SECONDS = 1
 
 
 class ProcessReplacement:
@@ -46,6 +54,8 @@ class ProcessReplacement:
         # None in an attached worker.
         self.command: Command | None = None
         self.has_succeeded = False
+        # Whether the tasks that still run must store no outcome.
+        self.has_abandoned_tasks = False
         # Set once this process takes no further task.
         self.last_task_id: str | None = None
 
@@ -57,10 +67,17 @@ class ProcessReplacement:
     def replace_after(self, task: str, task_id: str, cuda_error: str) -> None:
         """Runs where the task ran. Only the first call counts."""
         if self.last_task_id is None:
-            self.last_task_id, self._cause = task_id, f'the CUDA context was dead after {task} ({cuda_error})'
+            part = 'CUDA context' if cuda_error.startswith('CUDA_') else 'vLLM engine'
+            self.last_task_id, self._cause = task_id, f'the {part} was dead after {task} ({cuda_error})'
             self._parts.intake.has_stopped = True
-            log(f'the process of {task}[{task_id}] is replaced, because its CUDA context is dead ({cuda_error})')
+            log(f'the process of {task}[{task_id}] is replaced, because its {part} is dead ({cuda_error})')
             self.count(task, cudaError=cuda_error)
+
+    def replace_while_idle(self, cuda_error: str) -> None:
+        if self.last_task_id is None:
+            self.last_task_id, self._cause = '', f'the CUDA context was dead ({cuda_error})'
+            self._parts.intake.has_stopped = True
+            log(f'an idle process is replaced, because its CUDA context is dead ({cuda_error})')
 
     def count(self, task: str, **details: str) -> None:
         """A file takes the count from the pool's processes to the lease, and through a restart."""
@@ -78,13 +95,21 @@ class ProcessReplacement:
 
     def exit_before_next_job(self, start: Callable[..., None], child: Any, *args: Any, **kwargs: Any) -> None:
         """Runs in a new child of the prefork pool. It leaves as it does for `worker_max_tasks_per_child`."""
-        receive = child.wait_for_job
-        child.wait_for_job = lambda: sys.exit(EX_RECYCLE) if self._parts.intake.has_stopped else receive()
+        receive, parts, is_polling = child.wait_for_job, self._parts, uses_mps()
+
+        def wait_for_job() -> Any:
+            has_job = not is_polling
+            while not (has_job or parts.intake.has_stopped):
+                has_job = child.inq._reader.poll(IDLE_CHECK_SECONDS)
+                parts.dead_contexts.check_while_idle()
+            return sys.exit(EX_RECYCLE) if parts.intake.has_stopped else receive()
+
+        child.wait_for_job = wait_for_job
         start(child, *args, **kwargs)
 
     def restart_if_due(self) -> None:
         """Called periodically in the main process. Celery's own shutdown would wait for the other tasks."""
-        if self.last_task_id is None:
+        if self.last_task_id is None or self.has_abandoned_tasks:
             return
         running = running_requests()
         if not self._ended_at and all(each.id != self.last_task_id for each in running):
@@ -99,17 +124,46 @@ class ProcessReplacement:
     def restart_at_once(self, lost: set[Request]) -> NoReturn:
         """The operator requeues what the worker holds, when the next one registers. Only `lost` count as attempts."""
         parts, in_flight = self._parts, self._parts.in_flight
+        self.has_abandoned_tasks = True
         with contextlib.suppress(*REDIS_ERRORS):
             in_flight.mark_all_waiting(but={parts.intake.tag_of(each) for each in lost})
             if lost:
                 record_cause(in_flight.client, in_flight.prefix, parts.pod.uid, in_flight.start, self._cause)
         parts.close()
-        self.restart_if_replaced()
-        os._exit(1 if lost else 0)
+        self._exit(1 if lost else 0)
 
     def restart_if_replaced(self) -> None:
-        """Returns if the worker is to exit instead."""
-        if self._parts.intake.has_stopped and self.command and not self._parts.stop_notice.is_stopping():
+        """Call it when Celery has ended. Returns if the worker is to exit instead."""
+        if self._parts.intake.has_stopped and not self._parts.stop_notice.is_stopping():
+            self.has_abandoned_tasks = True
+            self._exit(0, threading._shutdown)  # type: ignore[attr-defined]
+
+    def _exit(self, code: int, join_threads: Callable[[], None] = lambda: None) -> NoReturn:
+        """Does what the interpreter does at its exit, so that monitoring agents send their last spans and events.
+
+        The restart cannot be an exit function itself: those that were registered before the launcher started would
+        come after it.
+        """
+        never = allocate_lock()
+
+        def end_after_limit() -> None:
+            never.acquire(timeout=EXIT_SECONDS)
+            log(f'the exit functions of the app have not returned within {EXIT_SECONDS} s')
+            self._restart_or_exit(code)
+
+        never.acquire()
+        start_new_thread(end_after_limit, ())
+        # This needs no GIL, which an exit function may hold for ever.
+        faulthandler.dump_traceback_later(2 * EXIT_SECONDS, file=2, exit=True)
+        try:
+            join_threads()
+            atexit._run_exitfuncs()
+        finally:
+            self._restart_or_exit(code)
+
+    def _restart_or_exit(self, code: int) -> NoReturn:
+        if self.command and not self._parts.stop_notice.is_stopping():
             log('the worker restarts')
             self.command.env[FUTILE_VARIABLE] = str(0 if self.has_succeeded else self._futile + 1)
             self.command.execute()
+        os._exit(code)

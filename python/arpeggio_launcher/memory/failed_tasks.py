@@ -8,6 +8,7 @@ a collection.
 from __future__ import annotations
 
 import contextlib
+import ctypes
 import functools
 import gc
 import re
@@ -44,7 +45,7 @@ def free_after_failure(call: Wrapper, task: Any, task_id: str, args: Any, kwargs
 
 def free_variables(*raised: object) -> None:
     """The exceptions can still be printed. Others may hold them, as Sentry and Celery's pool hold the last one."""
-    errors = _errors_within(raised)
+    errors = errors_within(raised)
     is_out_of_memory = any(map(_reports_out_of_memory, errors))
     for error in errors:
         _detach_frames(error, is_outermost=error is raised[0])
@@ -56,18 +57,32 @@ def free_variables(*raised: object) -> None:
         _empty_caches()
 
 
+def keep_variables() -> None:
+    """Keeps the variables of all failures, and all garbage, until the process ends. It is for a dead CUDA context.
+
+    There a destructor may abort the process, as that of PyTorch's pinned memory does. Holding the frames would not do,
+    because Celery clears them.
+    """
+    errors = [each for each in gc.get_objects() if issubclass(type(each), BaseException)]
+    frames = {frame for error in errors for frame, _ in traceback.walk_tb(error.__traceback__)}
+    # A global variable would be freed when the interpreter exits.
+    ctypes.pythonapi.Py_IncRef(ctypes.py_object([dict(frame.f_locals) for frame in frames]))
+    gc.freeze()
+
+
 def is_out_of_gpu_memory(error: BaseException) -> bool:
-    return any(map(_reports_out_of_memory, _errors_within([error])))
+    return any(map(_reports_out_of_memory, errors_within([error])))
 
 
 def _reports_out_of_memory(error: BaseException) -> bool:
     try:
-        return bool(re.search(GPU_OUT_OF_MEMORY, str(error)))
+        is_of_pytorch = type(error).__name__ == 'OutOfMemoryError' and type(error).__module__ in ('torch', 'torch.cuda')
+        return is_of_pytorch or bool(re.search(GPU_OUT_OF_MEMORY, str(error)))
     except Exception:  # An application can put anything into its exceptions.
         return False
 
 
-def _errors_within(raised: Iterable[object]) -> list[BaseException]:
+def errors_within(raised: Iterable[object]) -> list[BaseException]:
     """Follows causes, contexts, members of groups, arguments and attributes, such as `Retry.exc`."""
     found: dict[int, BaseException] = {}
     pending = list(raised)

@@ -8,6 +8,7 @@ ready only once all its first processes have loaded.
 from __future__ import annotations
 
 import contextlib
+import sys
 import time
 from typing import Any, Callable, Iterator
 
@@ -16,6 +17,7 @@ from celery.utils.dispatch import Signal
 from ..pod import Pod
 from ..pod_status import mark_online, refuse
 from ..shared_with_operator import UNFIT_EXIT_CODE
+from .cuda_start import CudaStart
 from .loading_processes import LoadingProcesses, is_pool_process
 from .native_threads import allocate_lock, start_new_thread
 
@@ -32,7 +34,8 @@ MAX_ERROR_CHARACTERS = 600
 class StartupHooks:
     def __init__(self, pod: Pod) -> None:
         self._pod = pod
-        self.processes = LoadingProcesses(pod)
+        self.cuda = CudaStart(pod)
+        self.processes = LoadingProcesses(pod, self.cuda)
         self.processes.on_loaded = self._mark_if_ready
         self.renew_lease: Callable[[], None] = lambda: None
         # Since when a slow hook has been blocking the main process.
@@ -61,6 +64,18 @@ class StartupHooks:
         else:
             self._run_in_main_process(signal.name, run_hooks)
         return responses
+
+    def await_cuda(self) -> None:
+        """Call it in the main process before the app is imported. An attached worker has imported it already."""
+
+        def report(error: str) -> None:
+            self._error = error
+
+        if self.cuda.is_awaited_by(None):
+            with self.renewing_lease():
+                has_waited = self.cuda.wait(report)
+            if has_waited and self._pod.command_options is not None:
+                sys.exit('CUDA starts now; the worker restarts, because its app was imported without it')
 
     def slots(self) -> int:
         """How many tasks the worker can run at present."""

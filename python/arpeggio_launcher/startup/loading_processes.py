@@ -23,6 +23,7 @@ from celery.worker.worker import WorkController
 
 from ..pod import Pod
 from ..shared_with_operator import UNFIT_EXIT_CODE
+from .cuda_start import CudaStart
 
 MAX_DEATHS = 3
 MAX_BACKOFF_SECONDS = 60
@@ -42,8 +43,9 @@ class Load(NamedTuple):
 
 
 class LoadingProcesses:
-    def __init__(self, pod: Pod) -> None:
+    def __init__(self, pod: Pod, cuda: CudaStart) -> None:
         self._pod = pod
+        self._cuda = cuda
         self._worker: WorkController = None
         # Both by the index of the process, which its replacement inherits.
         self._loads: dict[int, Load] = {}
@@ -71,7 +73,11 @@ class LoadingProcesses:
         """The loads for which no task should wait. Any thread may call it."""
         if not self._loads:
             return []
-        may_be_slow = signals.worker_process_init.receivers or not self._worker.pool.forking_enable
+        may_be_slow = (
+            signals.worker_process_init.receivers
+            or not self._worker.pool.forking_enable
+            or any(map(self._cuda.is_awaited_by, list(self._loads)))
+        )
         return [
             load
             for load in list(self._loads.values())
@@ -118,6 +124,7 @@ class LoadingProcesses:
     def load_in_child(self, run_hooks: Callable[[], str]) -> None:
         """`run_hooks` returns the description of an exception, which a file takes to the main process."""
         time.sleep(self._backoff_seconds)
+        self._cuda.wait(self.report_from_child)
         error = run_hooks()
         if error:
             self.report_from_child(error)

@@ -14,7 +14,7 @@
 #include <string.h>
 #include <unistd.h>
 
-enum { HANG = -1, CRASH = -2, MAX_GPUS = 8, MAX_MIG_DEVICES = 7 };
+enum { HANG = -1, CRASH = -2, MPS_SERVER_NOT_READY = 807, MAX_GPUS = 8, MAX_MIG_DEVICES = 7 };
 static const unsigned long long MIB = 1 << 20, TOTAL_MIB = 40960, RESERVED_MIB = 600;
 
 typedef struct { char uuid[64]; unsigned percent, mib, code, migDevices, processes, xid; } Gpu;
@@ -91,10 +91,20 @@ int cuDevicePrimaryCtxRetain(void **context, int device) {
 }
 
 int cuDevicePrimaryCtxRelease_v2(int device) { NEED_INIT; contextReferences--; return 0; }
-int cuCtxPushCurrent_v2(void *context) { NEED_INIT; return 0; }
-int cuCtxPopCurrent_v2(void **context) { NEED_INIT; return 0; }
+// A context that a library creates for itself is current only in the thread that has created it.
+static __thread void *ownContext, *pushedContext;
+int cuCtxCreate_v2(void **context, unsigned flags, int device) { NEED_INIT; *context = ownContext = &ownContext; return 0; }
+int cuCtxGetCurrent(void **context) { NEED_INIT; *context = pushedContext ? pushedContext : ownContext; return 0; }
+int cuCtxPushCurrent_v2(void *context) { NEED_INIT; pushedContext = context; return 0; }
+int cuCtxPopCurrent_v2(void **context) { NEED_INIT; pushedContext = NULL; return 0; }
 int cuThreadExchangeStreamCaptureMode(int *mode) { NEED_INIT; return 0; }
-int cuStreamQuery(void *stream) { NEED_INIT; return stickyError; }
+
+// Under MPS, the fault of one client kills the contexts of all others. The state then has the code of that server.
+int cuStreamQuery(void *stream) {
+  NEED_INIT;
+  if (!stickyError && getenv("CUDA_MPS_PIPE_DIRECTORY") && readState().cuda == MPS_SERVER_NOT_READY) stickyError = 700;
+  return stickyError;
+}
 
 // Not of CUDA: the stand-in for PyTorch calls it in place of a kernel that faults.
 void standInFault(int code) { stickyError = code; }
@@ -111,6 +121,7 @@ int cuGetErrorName(int code, const char **name) {
     case 700: *name = "CUDA_ERROR_ILLEGAL_ADDRESS"; break;
     case 710: *name = "CUDA_ERROR_ASSERT"; break;
     case 803: *name = "CUDA_ERROR_SYSTEM_DRIVER_MISMATCH"; break;
+    case 807: *name = "CUDA_ERROR_MPS_SERVER_NOT_READY"; break;
     default: *name = "CUDA_ERROR_UNKNOWN";
   }
   return 0;

@@ -4531,7 +4531,7 @@ spec:
                         maxLength: 1000
                         description: The task after which it replaced the last one.
                       cudaError:
-                        description: The error of the dead CUDA context. Absent if the task was killed after a cancel or its step's timeLimit.
+                        description: The error of the dead CUDA context or vLLM engine. Absent if the task was killed after a cancel or its step's timeLimit.
                         type: string
                         maxLength: 100
                       at:

@@ -11,7 +11,7 @@ export function describeReplacedProcesses(pool: ObservedPool): Why | undefined {
   const cause =
     cudaError === undefined
       ? `${task} did not stop after a cancel or its timeLimit`
-      : `${task} ended with a dead CUDA context (${cudaError})`;
+      : `${task} ended with a dead ${cudaError.startsWith('CUDA_') ? 'CUDA context' : 'vLLM engine'} (${cudaError})`;
   return {
     sentence: `a process was replaced ${pluralize(total, 'time')}, last at ${at} in pod ${pod}, because ${cause}`,
     command: `kubectl logs -n ${metadata.namespace} ${pod} ${logOptionsOf(pool)}`.trim(),

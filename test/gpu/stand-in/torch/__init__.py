@@ -1,11 +1,13 @@
 """Stands in for PyTorch on CUDA, as far as the tests of this folder use it.
 
 It opens a context of the stand-in driver, counts the memory of live tensors, keeps failing after a device-side assert,
-and waits for a kernel without returning to Python.
+aborts when pinned memory that a copy has used is freed in a dead context, and waits for a kernel without returning to
+Python.
 """
 
 import ctypes
 import functools
+import os
 import time
 from types import SimpleNamespace
 
@@ -33,6 +35,12 @@ def _driver():
     return driver
 
 
+@functools.lru_cache(None)
+def _is_available():
+    """PyTorch asks once for the life of a process."""
+    return not ctypes.CDLL('libcuda.so.1').cuInit(0)
+
+
 def _check():
     if _driver().cuStreamQuery(None):
         raise AcceleratorError('CUDA error: device-side assert triggered')
@@ -40,6 +48,7 @@ def _check():
 
 class Tensor(Dense):
     _bytes = 0
+    _has_pending_copy = False
 
     def __init__(self, size=0, value=0):
         _check()
@@ -50,6 +59,15 @@ class Tensor(Dense):
 
     def __del__(self):
         _device.used -= self._bytes
+        if self._has_pending_copy and _driver().cuStreamQuery(None):
+            os.abort()
+
+    def pin_memory(self):
+        return self
+
+    def to(self, _device, non_blocking=False):
+        self._has_pending_copy = non_blocking
+        return Tensor(value=self._value)
 
     def sum(self):
         return self
@@ -94,6 +112,7 @@ nn = SimpleNamespace(Parameter=type('Parameter', (Tensor,), {}), functional=Simp
 cuda = SimpleNamespace(
     OutOfMemoryError=OutOfMemoryError,
     _sleep=_sleep,
+    is_available=_is_available,
     synchronize=_synchronize,
     mem_get_info=lambda: (TOTAL_BYTES - _device.used, TOTAL_BYTES),
     memory_allocated=lambda: _device.used,
