@@ -88,7 +88,7 @@ class StartupHooks:
         """The fields of the lease: see `StartupReport` in `core/tasks/execution/startup-report.ts`."""
         blocked_since = self.blocked_since
         times = [blocked_since] * self._pod.slots if blocked_since else [x.since for x in self.processes.slow_loads()]
-        error = self._error or max(list(self.processes.errors.values()), default='')
+        error = self._error or self.processes.error()
         return {
             **({'isLoading': True} if times and not self._is_ready else {}),
             **({'loadingSinceMs': int(min(times) * 1000), 'loadingSlots': len(times)} if times else {}),

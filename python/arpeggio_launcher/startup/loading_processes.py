@@ -85,6 +85,11 @@ class LoadingProcesses:
             if not load.process._controlled_termination  # The pool has shrunk.
         ]
 
+    def error(self) -> str:
+        """Of a load that has ended, or of one that waits for CUDA. Any thread may call it."""
+        waiting = [self._read_error(load.process.pid) for load in list(self._loads.values())]
+        return max([*list(self.errors.values()), *waiting], default='')
+
     def start_process(self, create: Callable[..., BaseProcess], pool: Any, index: int) -> BaseProcess:
         has_died = index in self._loads and not self._loads[index].process._controlled_termination
         deaths = self._count_death(pool, index) if has_died else 0
@@ -164,8 +169,13 @@ class LoadingProcesses:
             self._worker.semaphore.release()
 
     def _take_error(self, pid: int) -> str:
+        error = self._read_error(pid)
+        with contextlib.suppress(OSError):
+            os.remove(self._error_path(pid))
+        return error
+
+    def _read_error(self, pid: int) -> str:
         with contextlib.suppress(OSError), open(self._error_path(pid), encoding='utf-8', errors='replace') as file:
-            os.remove(file.name)
             return file.read()
         return ''
 
