@@ -81,6 +81,8 @@ export interface Config {
   /** Path of a file with the database's current URL. The file need not exist. */
   readonly historyUrlFile?: string | undefined;
   readonly healthPort: number;
+  /** The `host:port` at which workers reach that port. If absent, they never ask the operator. */
+  readonly operatorAddress?: string;
   /** The port on which Prometheus scrapes metrics. If absent, no metrics are collected. */
   readonly metricsPort?: number;
   /** Maximum number of distinct task names in the metrics of each namespace. If absent, the default applies. */
@@ -125,6 +127,7 @@ export function parseConfig(env: Environment): Config {
     historyUrlFile: env['ARPEGGIO_HISTORY_URL_FILE'],
     healthPort: parsePort(env, 'ARPEGGIO_HEALTH_PORT', 8081),
     ...(env['ARPEGGIO_METRICS_PORT'] === undefined ? {} : { metricsPort: parsePort(env, 'ARPEGGIO_METRICS_PORT', 0) }),
+    ...defined({ operatorAddress: env['ARPEGGIO_OPERATOR_ADDRESS'] }),
     ...defined({ traceRatio: traceRatioOf(env), metricsTaskNames: parseTaskNames(env) }),
     ...(parseBoolean(env, 'ARPEGGIO_STABLE_SPAN_NAMES', false) ? { hasStableSpanNames: true } : {}),
     logLevel: parseLogLevel(env, 'ARPEGGIO_LOG_LEVEL'),

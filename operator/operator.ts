@@ -14,6 +14,7 @@ import { SealKeys } from '#io/sealing/seal-keys.ts';
 import type { Config } from './config.ts';
 import { whileCertain } from './control/leader-clients.ts';
 import type { ControllerDeps, ControllerSetup } from './controllers/controller-deps.ts';
+import { deletedNamespaceEndpoint } from './deleted-namespace-endpoint.ts';
 import { runHeartbeats } from './heartbeats.ts';
 import { openReflectors } from './observed/reflectors.ts';
 import { runTerm, type TermFacts } from './leadership-term.ts';
@@ -31,7 +32,7 @@ export interface OperatorOptions {
 }
 
 export interface RunningOperator {
-  /** The port that serves `/healthz` and `/readyz`. */
+  /** The port that serves `/healthz`, `/readyz` and draining workers. */
   readonly healthPort: number;
   /** The port that serves `/metrics`, if metrics are enabled. */
   readonly metricsPort?: number;
@@ -58,7 +59,8 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   let isReady = false;
   const ready = Promise.all([synced, sealKeys.reload()]).then(() => (isReady = true));
   const watchingKey = keySecret.watch(sealKeys, signal);
-  const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady });
+  const other = deletedNamespaceEndpoint({ client, reflectors, log, nowMs });
+  const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady, other });
   let facts: TermFacts | undefined;
   let isCertain = (): boolean => false;
   // A leader that is cut off reports as a standby: its objects are stale, and an alert must tell that work waits.

@@ -44,6 +44,8 @@ export interface Config {
   readonly namespace: string;
   /** Identifies the pod, and stays the same when its container restarts. */
   readonly podUid: string;
+  /** The `host:port` of the operator's Service. Undefined outside Kubernetes. */
+  readonly operatorAddress?: string | undefined;
   readonly drainMs: number;
   readonly tasksPath: string;
   /** Undefined when `ARPEGGIO_TRACK_STARTED` is not set. */
@@ -82,6 +84,7 @@ export function parseConfig(env: Environment): Config {
     podName,
     namespace: env['ARPEGGIO_POD_NAMESPACE'] ?? '',
     podUid: (env['ARPEGGIO_POD_UID'] ?? `${podName}-${process.pid}`).replaceAll(/[.:]/g, '-'),
+    operatorAddress: env['ARPEGGIO_OPERATOR_ADDRESS'],
     drainMs: integerOf(env, 'ARPEGGIO_DRAIN_SECONDS', { fallback: 3_600, min: 0, max: 2_000_000 }) * 1_000,
     tasksPath: env['ARPEGGIO_TASKS'] ?? '/app/tasks',
     trackStarted: booleanOf(env, 'ARPEGGIO_TRACK_STARTED'),

@@ -10,6 +10,7 @@ import { openTraces } from '#io/telemetry/open-traces.ts';
 import type { OtlpTraces } from '#io/telemetry/otlp-traces.ts';
 import { ConfigError, parseConfig, type Config } from './config.ts';
 import { openConnections, type Connections } from './connections.ts';
+import { namespaceDeletion } from './deleted-namespace.ts';
 import { exitAfterHandlers } from './force-exit.ts';
 import { workerInfoOf } from './describe-config.ts';
 import { gpuSettingsOf } from './gpus/driver-library.ts';
@@ -33,6 +34,7 @@ import { provideWritableHome } from './writable-home.ts';
 const REQUEUE_GRACE_MS = 15_000;
 const LOCKED_OUT =
   "Redis rejects this pod's credentials, so the worker exits and its tasks will run again on other workers";
+const NAMESPACE_DELETED = "this pod's namespace is being deleted, so the worker exits without finishing its tasks";
 
 /**
  * Runs until SIGTERM or SIGINT, then drains. Before the worker is connected it has no messages, so it exits
@@ -101,6 +103,8 @@ async function drain(config: Config, parts: DrainParts, reason: string, stopped:
     'the worker is draining: it finishes its running tasks and then exits',
   );
   connections.whenLockedOut((error) => exitWithError(log, { error }, LOCKED_OUT));
+  if (config.operatorAddress !== undefined)
+    void namespaceDeletion(config.operatorAddress, config.podUid).then(() => exitWithError(log, {}, NAMESPACE_DELETED));
   if (reason === 'UncaughtError') {
     stopNotice.begin(drainMs, readKillTime);
     await finishRunningTasks(parts, drainMs, stopped);

@@ -47,6 +47,8 @@ export interface DeploymentInputs extends ConnectionMounts {
   readonly isUnderKueue?: boolean;
   /** Whether Celery pods get the launcher from the pool's ConfigMap. Default: it is embedded in their command. */
   readonly mountsLauncher?: boolean;
+  /** Where a draining worker asks whether its namespace is being deleted. Default: it does not ask. */
+  readonly operatorAddress?: string | undefined;
 }
 
 export interface DesiredDeployment {
@@ -175,7 +177,7 @@ function buildPodSpec(pool: WorkerPool, inputs: DeploymentInputs, runtime: PodRu
 
 function runtimeOf(pool: WorkerPool, inputs: DeploymentInputs): PodRuntime {
   const { queueNames, synchronousQueues, connection, namespaceUid = '', mountsLauncher = false } = inputs;
-  const environment = { queueNames, drainSeconds: drainSecondsOf(pool) };
+  const environment = { queueNames, drainSeconds: drainSecondsOf(pool), operatorAddress: inputs.operatorAddress };
   return pool.spec.runtime === 'Celery'
     ? celeryRuntime(pool, { ...environment, synchronousQueues, connection, namespaceUid, mountsLauncher })
     : typescriptRuntime(pool, environment, synchronousQueues);

@@ -7,6 +7,7 @@ import { connectionFolder } from './connection-volume.ts';
 export interface EnvironmentInputs {
   readonly queueNames: readonly string[];
   readonly drainSeconds: number;
+  readonly operatorAddress?: string | undefined;
 }
 
 /**
@@ -21,7 +22,7 @@ const reservedPrefix = 'ARPEGGIO_';
  */
 export function buildEnvironment(
   pool: WorkerPool,
-  { queueNames, drainSeconds }: EnvironmentInputs,
+  { queueNames, drainSeconds, operatorAddress }: EnvironmentInputs,
   runtimeVariables: Readonly<Record<string, string>> = {},
 ): readonly Desired<V1EnvVar>[] {
   const { metadata, spec } = pool;
@@ -32,6 +33,7 @@ export function buildEnvironment(
     ARPEGGIO_POOL: metadata.name,
     ARPEGGIO_DRAIN_SECONDS: String(drainSeconds),
     ARPEGGIO_CONNECTION_DIR: connectionFolder,
+    ...(operatorAddress === undefined ? {} : { ARPEGGIO_OPERATOR_ADDRESS: operatorAddress }),
     // Only if it is set, so that an upgrade replaces no pods.
     ...(spec.keepLogs === undefined ? {} : { ARPEGGIO_KEEP_LOGS: spec.keepLogs }),
     // The kubelet would expand `$(NAME)` in a message.

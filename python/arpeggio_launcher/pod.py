@@ -19,6 +19,8 @@ class Pod:
         self.cluster = env.get('ARPEGGIO_CLUSTER') or ''
         self.namespace = env.get('ARPEGGIO_POD_NAMESPACE') or ''
         self.worker_pool = env.get('ARPEGGIO_POOL') or ''
+        # The `host:port` of the operator's Service. Empty outside Kubernetes.
+        self.operator_address = env.get('ARPEGGIO_OPERATOR_ADDRESS') or ''
         self.queues = (env.get('ARPEGGIO_QUEUES') or 'celery').split(',')
         self.slots = int(env.get('ARPEGGIO_CONCURRENCY') or 1)
         # Fields of the pool's spec. Tests add shorter times.

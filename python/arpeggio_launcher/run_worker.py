@@ -34,6 +34,7 @@ from .consuming.operator_commands import accept_operator_commands
 from .consuming.running_tasks import has_task
 from .eta_schedule.due_sender import DueSender
 from .large_values.volume import Volume
+from .liveness.deleted_namespace import exit_with_namespace
 from .liveness.hang_guard import HangGuard
 from .liveness.lease import RENEW_SECONDS
 from .liveness.process_replacement import FUTILE_VARIABLE
@@ -209,6 +210,8 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
         _start_thread(parts.values.sweep_for_ever, parts.servers.connect_to_results(), parts.servers.results_prefix)
     if parts.pod.pool_type == 'solo' and parts.replacement.command:
         parts.stop_notice.watch_signals()
+    if parts.pod.operator_address:
+        _start_thread(exit_with_namespace, parts.pod, parts.stop_notice)
     parts.guard.arm()
     _start_thread(parts.guard.pulse_for_ever, has_task)
     if parts.servers.is_rabbitmq:

@@ -53,6 +53,7 @@ import { resultsPing } from '#core/tasks/execution/results-ping.ts';
 import { routeAttribute } from '#core/runs/from-celery/app/declared-options.ts';
 import { gkeDriverFolder, gpuRefusalReason, gpuTimes } from '#core/pools/gpu-report.ts';
 import { gpuSampleLimits } from '#core/pools/gpu-use.ts';
+import { deletedNamespaceCheck } from '#core/pools/deleted-namespace-check.ts';
 import { gpuOutOfMemory, maySplitHeader } from '#core/pools/out-of-memory.ts';
 import { logLimits } from '#core/tasks/logs/stored-log.ts';
 import {
@@ -279,6 +280,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     GPU_REFUSAL_REASON: gpuRefusalReason,
     GPU_TIMES: gpuTimes,
     GPU_SAMPLE_LIMITS: gpuSampleLimits,
+    DELETED_NAMESPACE_CHECK: deletedNamespaceCheck,
     GPU_OUT_OF_MEMORY: gpuOutOfMemory.source,
     MAY_SPLIT_HEADER: maySplitHeader,
   },

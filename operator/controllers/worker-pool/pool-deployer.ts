@@ -133,6 +133,7 @@ export class PoolDeployer {
       defaultImage: this.imageOf(pool),
       namespaceChoosesUser: this.#deps.config.namespaceChoosesUser,
       isUnderKueue: isUnderKueue(deployment, pods),
+      operatorAddress: this.#deps.config.operatorAddress,
       ...defined({
         namespaceUid: pool.spec.runtime === 'Celery' ? await this.#namespaceUidOf(pool, state) : undefined,
       }),

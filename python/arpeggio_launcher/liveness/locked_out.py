@@ -11,6 +11,7 @@ import signal
 import struct
 import time
 from contextlib import suppress
+from typing import NoReturn
 
 from billiard import active_children
 from celery._state import get_current_worker_task
@@ -41,10 +42,14 @@ class LockedOut:
         is_locked_out = last - since >= LOCKED_OUT_SECONDS and time.monotonic() - last <= MAX_GAP_SECONDS
         if not is_locked_out or not is_shutting_down():
             return
-        report_termination(
+        exit_with_children(
             'LockedOut', 'Redis refuses the password or the certificate of this pod; its tasks will run in another pod'
         )
-        for child in active_children():
-            with suppress(ProcessLookupError):
-                os.kill(child.pid, signal.SIGKILL)
-        os._exit(75)
+
+
+def exit_with_children(reason: str, sentence: str) -> NoReturn:
+    report_termination(reason, sentence)
+    for child in active_children():
+        with suppress(ProcessLookupError):
+            os.kill(child.pid, signal.SIGKILL)
+    os._exit(75)

@@ -165,6 +165,8 @@ spec:
               value: {{ .Values.logLevel }}
             - name: ARPEGGIO_HEALTH_PORT
               value: "8081"
+            - name: ARPEGGIO_OPERATOR_ADDRESS
+              value: {{ include "arpeggio.fullname" . }}-operator.{{ .Release.Namespace }}.svc:8081
             {{- if .Values.metrics.enabled }}
             - name: ARPEGGIO_METRICS_PORT
               value: "8080"

@@ -1,5 +1,5 @@
 {{- if .Values.networkPolicy.enabled }}
-# Only the kubelet's probes and metrics scrapers connect to the operator. Probes come from the node, which no policy blocks.
+# Only the kubelet's probes, draining workers and metrics scrapers connect to the operator. Probes come from the node, which no policy blocks.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -12,11 +12,15 @@ spec:
     matchLabels:
       {{- include "arpeggio.operatorSelector" . | nindent 6 }}
   policyTypes: [Ingress]
-  {{- if .Values.metrics.enabled }}
   ingress:
+    - from:
+        - namespaceSelector: {}
+          podSelector:
+            matchExpressions: [{ key: arpeggio.dev/pool, operator: Exists }]
+      ports:
+        - port: health
+    {{- if .Values.metrics.enabled }}
     - ports:
         - port: metrics
-  {{- else }}
-  ingress: []
-  {{- end }}
+    {{- end }}
 {{- end }}
