@@ -60,7 +60,12 @@ export async function startOperator({ kubeConfig, config, log, setups }: Operato
   const ready = Promise.all([synced, sealKeys.reload()]).then(() => (isReady = true));
   const watchingKey = keySecret.watch(sealKeys, signal);
   const other = deletedNamespaceEndpoint({ client, reflectors, log, nowMs });
-  const health = await openHealthServer({ port: config.healthPort, isHealthy: () => true, isReady: () => isReady, other });
+  const health = await openHealthServer({
+    port: config.healthPort,
+    isHealthy: () => true,
+    isReady: () => isReady,
+    other,
+  });
   let facts: TermFacts | undefined;
   let isCertain = (): boolean => false;
   // A leader that is cut off reports as a standby: its objects are stale, and an alert must tell that work waits.

@@ -29,7 +29,7 @@ test.skipIf(isRealGpu).for(['prefork', 'solo'] as const)(
     expect(await resultOf('choose_device')).toBe('cuda');
     const first = await resultOf('name_process');
     setDriver({ cuda: 807 });
-    await expect.poll(worker.output).toContain('CUDA does not start (CUDA_ERROR_MPS_SERVER_NOT_READY)');
+    await expect.poll(() => worker.output()).toContain('CUDA does not start (CUDA_ERROR_MPS_SERVER_NOT_READY)');
     const device = resultOf('choose_device');
     setDriver({});
     expect([await device, await resultOf('name_process')]).toEqual([

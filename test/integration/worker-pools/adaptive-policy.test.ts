@@ -227,7 +227,9 @@ test("`why` names the pool that holds a claimed GPU, and an eviction for that de
   const finalize = (finalizers: string[]) =>
     api.call('PATCH', `${path}/${metadata.name}`, { metadata: { finalizers } }, 'application/merge-patch+json');
   await finalize(['example.com/test']);
-  onTestFinished(async () => void (await finalize([])));
+  onTestFinished(async () => {
+    await finalize([]);
+  });
   await device.taint();
   const causes = async () =>
     containerEndsOf(trimPod((await api.expect('GET', `${path}/${metadata.name}`)) as Pod), true).map(

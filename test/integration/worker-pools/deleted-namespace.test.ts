@@ -30,27 +30,47 @@ interface Pod {
 }
 
 /** A namespace with a terminating pod, whose worker has got SIGTERM in the middle of a task. */
-async function drainingPod(name: string, runtime: 'Celery' | 'TypeScript', connection: Parameters<typeof openTestNamespace>[2]) {
+async function drainingPod(
+  name: string,
+  runtime: 'Celery' | 'TypeScript',
+  connection: Parameters<typeof openTestNamespace>[2],
+) {
   const { api } = cluster;
   const space = await openTestNamespace(api, name, connection);
   const celery = runtime === 'Celery' && { runtime, image: 'shop:1', celery: { app: 'pods' } };
   await space.create('TaskQueue', 'default', { queueName: 'celery' });
   await space.create('WorkerPool', 'pool', { queues: ['default'], replicas: 1, ...celery });
   const pods = `/api/v1/namespaces/${name}/pods`;
-  const { metadata, spec } = await vi.waitUntil(async () => ((await api.expect('GET', pods)) as { items: Pod[] }).items[0], patiently);
+  const { metadata, spec } = await vi.waitUntil(
+    async () => ((await api.expect('GET', pods)) as { items: Pod[] }).items[0],
+    patiently,
+  );
   const variable = 'ARPEGGIO_OPERATOR_ADDRESS';
-  expect(spec.containers[0].env).toContainEqual({ name: variable, value: 'arpeggio-operator.arpeggio-system.svc:8081' });
+  expect(spec.containers[0].env).toContainEqual({
+    name: variable,
+    value: 'arpeggio-operator.arpeggio-system.svc:8081',
+  });
   const options = { connection, podUid: metadata.uid, env: { [variable]: `127.0.0.1:${operator.healthPort}` } };
-  const worker = runtime === 'Celery' ? await startLaunched({ ...options, app }) : await startWorker({ ...options, tasks, queues: 'celery' });
+  const worker =
+    runtime === 'Celery'
+      ? await startLaunched({ ...options, app })
+      : await startWorker({ ...options, tasks, queues: 'celery' });
   // The finalizer keeps the simulated pod terminating.
-  const finalize = (finalizers: string[]) => api.call('PATCH', `${pods}/${metadata.name}`, { metadata: { finalizers } }, 'application/merge-patch+json');
+  const finalize = (finalizers: string[]) =>
+    api.call('PATCH', `${pods}/${metadata.name}`, { metadata: { finalizers } }, 'application/merge-patch+json');
   await finalize(['example.com/test']);
   onTestFinished(async () => {
     await ('attached' in worker ? worker.stop(0) : worker.stop('SIGKILL'));
     await finalize([]);
   });
-  await space.create('Workflow', 'long', runtime === 'Celery' ? { task: 'nap', args: ['n', 3_600] } : { task: 'waits', args: ['/never'] });
-  await expect.poll(async () => JSON.stringify((await space.workflowStatus('long')).steps), patiently).toContain('Running');
+  await space.create(
+    'Workflow',
+    'long',
+    runtime === 'Celery' ? { task: 'nap', args: ['n', 3_600] } : { task: 'waits', args: ['/never'] },
+  );
+  await expect
+    .poll(async () => JSON.stringify((await space.workflowStatus('long')).steps), patiently)
+    .toContain('Running');
   await api.expect('DELETE', `${pods}/${metadata.name}`);
   worker.child.kill('SIGTERM');
   return worker;
@@ -66,7 +86,8 @@ test('busy workers exit when their namespace is deleted after its Redis, and tho
     drainingPod('draining-typescript', 'TypeScript', redis.connection(4)),
   ]);
   await redis.stop();
-  for (const name of ['deleted-celery', 'deleted-typescript']) await cluster.api.expect('DELETE', `/api/v1/namespaces/${name}`);
+  for (const name of ['deleted-celery', 'deleted-typescript'])
+    await cluster.api.expect('DELETE', `/api/v1/namespaces/${name}`);
   await expect.poll(() => [celery.child.exitCode, typescript.child.exitCode], patiently).toEqual([75, 1]);
   for (const worker of [celery, typescript]) expect(worker.output()).toMatch(/namespace.* is being deleted/);
   expect(others.map(({ child }) => child.exitCode ?? child.signalCode)).toEqual([null, null]);
