@@ -12,24 +12,22 @@ import time
 
 from ..pod import Pod
 from ..pod_status import is_stopping
-from ..shared_with_operator import DELETED_NAMESPACE_CHECK as CHECK
+from ..shared_with_operator import DELETED_NAMESPACE_ANSWER, DELETED_NAMESPACE_PATH, DELETED_NAMESPACE_SECONDS
 from ..stop_notice import StopNotice
 from .locked_out import exit_with_children
-
-INTERVAL_SECONDS = CHECK['intervalMs'] / 1000
 
 
 def exit_with_namespace(pod: Pod, notice: StopNotice) -> None:
     """Runs in a thread of its own, because the others may wait for Redis."""
     while not ((notice.is_stopping() or is_stopping()) and _is_deleted(pod)):
-        time.sleep(INTERVAL_SECONDS)
+        time.sleep(DELETED_NAMESPACE_SECONDS)
     exit_with_children('NamespaceDeleted', 'the namespace of this pod is being deleted, so its tasks are not finished')
 
 
 def _is_deleted(pod: Pod) -> bool:
     """Unlike `urllib`, this uses no proxy of the app."""
-    operator = http.client.HTTPConnection(pod.operator_address, timeout=INTERVAL_SECONDS)
+    operator = http.client.HTTPConnection(pod.operator_address, timeout=DELETED_NAMESPACE_SECONDS)
     with contextlib.suppress(OSError, http.client.HTTPException), contextlib.closing(operator):
-        operator.request('GET', f'{CHECK["path"]}{pod.uid}')
-        return bool(operator.getresponse().read().decode(errors='replace') == CHECK['answer'])
+        operator.request('GET', DELETED_NAMESPACE_PATH + pod.uid)
+        return operator.getresponse().read() == DELETED_NAMESPACE_ANSWER.encode()
     return False
