@@ -131,7 +131,7 @@ class BatchJob:
                 except Exception as raised:
                     error = raised
                     outcome.update(retval=error, state=states.FAILURE)
-            if parts and parts.dead_contexts.check(task, 'a batch'):
+            if parts and parts.dead_contexts.check(task, 'a batch', error):
                 raise Interrupted
             self._check_time(self._journal.stage_began_at)
             if error is not None:
