@@ -19,7 +19,8 @@ from kombu.utils import json as kombu_json
 
 from .. import shared_with_operator as shared
 from .dict_keys import TypedKeys, with_typed_keys
-from .libraries import MissingLibrary, bytes_of_frame, bytes_of_tensor, frame_in, is_instance, required, tensor_in
+from .frames import bytes_of_frame, frame_in
+from .libraries import MissingLibrary, bytes_of_tensor, is_instance, required, tensor_in
 
 # The types of safetensors, with NumPy's name and the letter of `struct`.
 TYPES = {
@@ -211,9 +212,11 @@ def _tensor_of(value: Any) -> tuple[Tensor, dict[str, Any]] | None:
 
 def _tensor_of_array(value: Any) -> tuple[Tensor, dict[str, Any]]:
     numpy = sys.modules['numpy']
+    if is_instance(value, 'numpy.ma', 'MaskedArray'):
+        raise TypeError('a masked array would lose its mask; return both its data and numpy.ma.getmaskarray() of it')
     if type(value) not in (numpy.ndarray, numpy.memmap):
         name = type(value).__name__
-        raise TypeError(f'a {name} cannot be stored without losing its extra attributes; return numpy.asarray() of it')
+        raise TypeError(f'a {name} would lose its extra attributes; return them beside numpy.asarray() of it')
     if value.dtype.hasobject or not (value.dtype.names or numpy.dtype(value.dtype.str) == value.dtype):
         raise TypeError(f'an array of the type {value.dtype} cannot be stored without pickle; return its tolist()')
     data = value.tobytes()

@@ -34,4 +34,4 @@ def _plain_key(key: Any) -> object:
     plain = key.item() if is_instance(key, 'numpy', 'generic') and key.dtype.kind in 'biuf' else key
     if plain is None or isinstance(plain, (str, int)) or (isinstance(plain, float) and math.isfinite(plain)):
         return plain
-    raise TypeError(f'a dict cannot be stored with the key {key!r:.80}; convert its keys with str() or int()')
+    raise TypeError(f'a dict cannot be stored with the key {key!r:.80}; convert its keys with str()')
