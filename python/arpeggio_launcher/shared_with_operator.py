@@ -865,6 +865,15 @@ local copy = {text = message.text, envelope = message.envelope, headers = messag
 if inHeaders then copy.text, copy.headers = marked, decodeExactly(marked).headers else copy.body = marked end
 return copy
 end
+local function withKeyPositions(message)
+local position = 0
+local unquoted = string.gsub(message.body, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
+local body = string.gsub(unquoted, '"([^"]*)"(%s*:?)', function(name, after)
+position = position + 1
+return string.byte(after, -1) == 58 and '"\\u0002' .. name .. '":' .. position .. ',"' .. name .. '":'
+end)
+return {text = message.text, envelope = message.envelope, headers = message.headers, task = message.task, body = body}
+end
 local function textOf(value) return type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value) end
 local function keyOf(message, rule)
 if not rule.key then return NO_KEY end
@@ -928,7 +937,8 @@ end
 return {
 decodeExactly = decodeExactly, canonical = canonical, canonicalArguments = canonicalArguments, tableIn = tableIn, isDoubtful = isDoubtful,
 allArgumentsOf = allArgumentsOf, firstValueOf = firstValueOf, textOf = textOf, keyOf = keyOf, etaOf = etaOf,
-withMarkedFloats = withMarkedFloats, readMessage = readMessage, isSentBack = isSentBack, withField = withField, withHeader = withHeader,
+withMarkedFloats = withMarkedFloats, withKeyPositions = withKeyPositions, readMessage = readMessage, isSentBack = isSentBack,
+withField = withField, withHeader = withHeader,
 }
 end
 """
@@ -1051,6 +1061,39 @@ local value = read(message, rule)
 local text = type(value) ~= 'string' and messages.canonical(read(marked, rule))
 if text and text ~= messages.canonical(value) then lines[redis.sha1hex(text) .. 'false'] = true end
 end
+local function hasKeyOrder(value, unordered)
+if type(value) ~= 'table' then return false end
+if value.__type__ and value.__value__ then return hasKeyOrder(value.__value__) end
+if value ~= unordered and value[1] == nil and next(value, (next(value))) ~= nil then return true end
+for _, each in pairs(value) do
+if hasKeyOrder(each) then return true end
+end
+return false
+end
+local function listKeys(value, keys, unordered)
+if type(value) ~= 'table' then return keys end
+local names = {}
+for name in pairs(value) do
+if type(name) == 'string' and value['\2' .. name] then names[#names + 1] = name end
+end
+table.sort(names, value ~= unordered and function(one, other) return value['\2' .. one] < value['\2' .. other] end or nil)
+for _, name in ipairs(names) do
+keys[#keys + 1] = cjson.encode(name)
+listKeys(value[name], keys)
+end
+for _, each in ipairs(value) do listKeys(each, keys) end
+return keys
+end
+local function collectKeyOrder(message, rule, lines)
+local read = rule.key and messages.firstValueOf or messages.allArgumentsOf
+local value = read(message, rule)
+local isOrdered = rule.key and hasKeyOrder(value)
+or not rule.key and (hasKeyOrder(value.args) or hasKeyOrder(value.kwargs, value.kwargs))
+if not (isOrdered and message.body) then return end
+value = read(messages.withKeyPositions(message), rule)
+local keys = rule.key and listKeys(value, {}) or listKeys(value.kwargs, listKeys(value.args, {}), value.kwargs)
+lines[redis.sha1hex('order' .. table.concat(keys)) .. 'false'] = true
+end
 local function applicationHeadersOf(message, rule)
 rule.kinds = rule.kinds or {}
 local found = collectHeaders(message.headers, rule, {lines = {}})
@@ -1063,6 +1106,7 @@ local isRead, marked = pcall(messages.withMarkedFloats, message, true)
 if isRead and marked then collectHeaders(marked.headers, rule, {lines = found.lines, isMarked = true}) end
 end
 pcall(collectFloats, message, rule, found.lines)
+pcall(collectKeyOrder, message, rule, found.lines)
 if message.task and message.headers['arpeggio_batch'] == message.task then found.lines[redis.sha1hex('batch') .. 'false'] = true end
 if next(found.lines) == nil then return end
 local lines = {}

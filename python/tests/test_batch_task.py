@@ -378,6 +378,8 @@ def test_items_and_tracing_do_not_keep_calls_apart(call):
     ('one', 'other'),
     [
         ({'args': (1, 1)}, {'args': (1, True)}),
+        ({'args': (1, {'add': 1, 'times': 2})}, {'args': (1, {'times': 2, 'add': 1})}),
+        ({'kwargs': {'steps': {'add': 1, 'times': 2}}}, {'kwargs': {'steps': {'times': 2, 'add': 1}}}),
         ({'retries': 0}, {'retries': 1}),
         ({'tenant': 'a'}, {'tenant': 'b'}),
         ({'stamps': {'group': 'a'}}, {}),

@@ -18,6 +18,21 @@ test('in `arpeggio/testing`, the steps of a map share batches, and each is recor
   expect(run.calls.filter(({ args }) => args[0] === 7).map(({ outcome }) => outcome)).toEqual(['Failed', 'Succeeded']);
 });
 
+test('calls whose further arguments differ in the order of keys share no batch', async () => {
+  const keys = task({ batchSize: 4 }, (numbers: number[], steps: object) => numbers.map(() => Object.keys(steps)[0]));
+  const recipes = () => ({ first: { add: 1, times: 2 }, second: { times: 2, add: 1 } });
+  const group = ['first', 'second'].map((field, at) => ({
+    task: 'keys',
+    immutable: true,
+    args: [at, { $result: `recipes.${field}` }],
+  }));
+  const run = await runWorkflow(
+    { chain: [{ task: 'recipes', name: 'recipes' }, { group }] },
+    { tasks: { recipes, keys }, concurrency: 1 },
+  );
+  expect(run.result).toEqual(['add', 'times']);
+});
+
 test('a step without an item fails with an error that says so', async () => {
   const double = task({ batchSize: 2 }, (numbers: number[]) => numbers);
   const { calls } = await runWorkflow({ task: 'double' }, { tasks: { double } });

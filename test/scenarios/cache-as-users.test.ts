@@ -45,7 +45,7 @@ test('when a cached Workflow is run again after its last step is fixed, only tha
 });
 
 test.each([
-  ['another order of keys', { kwargs: { b: [{ y: 2, x: 1 }], a: 'ü' } }, ''],
+  ['another order of keyword arguments', { kwargs: { b: [{ x: 1, y: 2 }], a: 'ü' } }, ''],
   ['other limits and another ttl', { timeLimit: '1m', cache: { ttl: '48h', version: '' } }, ''],
   ['another queue', { queue: 'other' }, 'f'],
   ['another value', { kwargs: { a: 'u', b: [{ x: 1, y: 2 }] } }, 'f'],
@@ -62,6 +62,20 @@ test.each([
     expect(await ran(JSON.parse(JSON.stringify({ ...call, ...changed })) as object)).toBe(runs);
   },
 );
+
+test("a cached task runs again if the previous step's result has another order of keys", async () => {
+  const recipe = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, 1]));
+  const ran = withOneCache({ recipe, apply: (steps: object) => Object.keys(steps) });
+  const withOrder = (...names: readonly string[]) =>
+    ran({
+      chain: [
+        { task: 'recipe', args: [names] },
+        { task: 'apply', cache: day },
+      ],
+    });
+  await withOrder('add', 'times');
+  expect([await withOrder('times', 'add'), await withOrder('add', 'times')]).toEqual(['recipe apply', 'recipe']);
+});
 
 test("a map's item shares its cache entry with a single call of the same task and argument, also if the map uses chunks", async () => {
   const ran = withOneCache({ f: (x: number) => x });

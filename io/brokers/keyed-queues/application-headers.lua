@@ -80,8 +80,49 @@ local function openApplicationHeaders(messages)
     if text and text ~= messages.canonical(value) then lines[redis.sha1hex(text) .. 'false'] = true end
   end
 
+  -- Whether the value has an object with several keys, apart from `unordered`. A task gets a typed value of kombu, such as
+  -- a date, without the object around it.
+  local function hasKeyOrder(value, unordered)
+    if type(value) ~= 'table' then return false end
+    if value.__type__ and value.__value__ then return hasKeyOrder(value.__value__) end
+    if value ~= unordered and value[1] == nil and next(value, (next(value))) ~= nil then return true end
+    for _, each in pairs(value) do
+      if hasKeyOrder(each) then return true end
+    end
+    return false
+  end
+
+  -- Appends the keys of a value from `withKeyPositions` in their order. Those of `unordered` are sorted by name.
+  local function listKeys(value, keys, unordered)
+    if type(value) ~= 'table' then return keys end
+    local names = {}
+    for name in pairs(value) do
+      if type(name) == 'string' and value['\2' .. name] then names[#names + 1] = name end
+    end
+    table.sort(names, value ~= unordered and function(one, other) return value['\2' .. one] < value['\2' .. other] end or nil)
+    for _, name in ipairs(names) do
+      keys[#keys + 1] = cjson.encode(name)
+      listKeys(value[name], keys)
+    end
+    for _, each in ipairs(value) do listKeys(each, keys) end
+    return keys
+  end
+
+  -- Adds a line with the order of keys within the compared arguments, or the rule's key, because a task can see that
+  -- order. It names no header. The order of keyword arguments does not count.
+  local function collectKeyOrder(message, rule, lines)
+    local read = rule.key and messages.firstValueOf or messages.allArgumentsOf
+    local value = read(message, rule)
+    local isOrdered = rule.key and hasKeyOrder(value)
+      or not rule.key and (hasKeyOrder(value.args) or hasKeyOrder(value.kwargs, value.kwargs))
+    if not (isOrdered and message.body) then return end
+    value = read(messages.withKeyPositions(message), rule)
+    local keys = rule.key and listKeys(value, {}) or listKeys(value.kwargs, listKeys(value.args, {}), value.kwargs)
+    lines[redis.sha1hex('order' .. table.concat(keys)) .. 'false'] = true
+  end
+
   -- Returns one line of text for each application header: the digest of its value, and its name as JSON. Whole floats
-  -- add further lines. Nil if there is none.
+  -- and the order of keys add further lines. Nil if there is none.
   local function applicationHeadersOf(message, rule)
     rule.kinds = rule.kinds or {}
     local found = collectHeaders(message.headers, rule, {lines = {}})
@@ -94,6 +135,7 @@ local function openApplicationHeaders(messages)
       if isRead and marked then collectHeaders(marked.headers, rule, {lines = found.lines, isMarked = true}) end
     end
     pcall(collectFloats, message, rule, found.lines)
+    pcall(collectKeyOrder, message, rule, found.lines)
     -- A task with a batch size takes a list for one item, unless it is a map's batch. This line names no header either.
     if message.task and message.headers['BATCH_HEADER'] == message.task then found.lines[redis.sha1hex('batch') .. 'false'] = true end
     if next(found.lines) == nil then return end

@@ -142,6 +142,18 @@ local function openMessageReader(store)
     return copy
   end
 
+  -- cjson loses the order of keys. Returns the message with a further member before each key of its body, whose name is
+  -- the byte 2 and that key, and whose value is the key's position.
+  local function withKeyPositions(message)
+    local position = 0
+    local unquoted = string.gsub(message.body, '\\[\\"]', {['\\\\'] = '\\u005c', ['\\"'] = '\\u0022'})
+    local body = string.gsub(unquoted, '"([^"]*)"(%s*:?)', function(name, after)
+      position = position + 1
+      return string.byte(after, -1) == 58 and '"\\u0002' .. name .. '":' .. position .. ',"' .. name .. '":'
+    end)
+    return {text = message.text, envelope = message.envelope, headers = message.headers, task = message.task, body = body}
+  end
+
   local function textOf(value) return type(value) == 'string' and string.byte(value) ~= 1 and value or canonical(value) end
 
   local function keyOf(message, rule)
@@ -227,6 +239,7 @@ local function openMessageReader(store)
   return {
     decodeExactly = decodeExactly, canonical = canonical, canonicalArguments = canonicalArguments, tableIn = tableIn, isDoubtful = isDoubtful,
     allArgumentsOf = allArgumentsOf, firstValueOf = firstValueOf, textOf = textOf, keyOf = keyOf, etaOf = etaOf,
-    withMarkedFloats = withMarkedFloats, readMessage = readMessage, isSentBack = isSentBack, withField = withField, withHeader = withHeader,
+    withMarkedFloats = withMarkedFloats, withKeyPositions = withKeyPositions, readMessage = readMessage, isSentBack = isSentBack,
+    withField = withField, withHeader = withHeader,
   }
 end

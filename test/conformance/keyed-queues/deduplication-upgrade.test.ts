@@ -18,6 +18,7 @@ const headersOf = ({ text }: Taken) => (JSON.parse(text) as { headers: Record<st
 const calls = {
   'an integer': (id: string) => call(id, '[1]'),
   'a whole float': (id: string) => call(id, '[1.0]'),
+  'an object': (id: string) => call(id, '[{"b": 1, "a": 2}]'),
   baggage: (id: string) => call(id, '[1]', '{}', { baggage: 'tenant=acme' }),
 };
 const ordered = { perKey: { key: 'task', maxInFlight: 1, strictOrder: true } };

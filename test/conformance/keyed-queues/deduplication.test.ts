@@ -133,6 +133,35 @@ describe('deduplication (`unique`) of calls with numbers', () => {
   });
 });
 
+describe('deduplication (`unique`) of calls with objects', () => {
+  const pairs = [
+    ['{"add": 1, "times": 2}', '{"times": 2, "add": 1}'],
+    ['[[], {"v": {"1": "a\\":", "2": "\\\\"}}]', '[[], {"v": {"2": "\\\\", "1": "a\\":"}}]'],
+  ] as const;
+
+  describe.each([
+    { rule: {}, callOf: (id: string, value: string) => call(id, `[${value}]`) },
+    { rule: {}, callOf: (id: string, value: string) => call(id, '[]', `{"steps": ${value}}`) },
+    { rule: { key: 'kwargs.steps' }, callOf: (id: string, value: string) => call(id, '[]', `{"steps": ${value}}`) },
+  ])('under the rule $rule', ({ rule, callOf }) => {
+    test.each(pairs)('runs %s and %s one at a time, and shares no outcome between them', async (one, two) => {
+      const { send, drain, tend } = await lab({ unique: [{ task: 'work', ...rule }] });
+      await send([callOf('a1', one), callOf('b1', two), callOf('a2', one.replaceAll(' ', '')), callOf('b2', two)]);
+      expect((await tend()).separatedByHeader).toBeUndefined();
+      expect(await drain()).toEqual(['a1', 'a2=a1 b1', 'b2=b1']);
+    });
+  });
+
+  test.each([
+    [{}, '{"id": 7, "x": {"a": 1, "b": 2}}', '{"x": {"a": 1, "b": 2}, "id": 7}'],
+    [{ key: 'kwargs.id' }, '{"id": 7, "x": {"a": 1, "b": 2}}', '{"id": 7, "x": {"b": 2, "a": 1}}'],
+  ])('under the rule %j merges the keyword arguments %s and %s', async (rule, one, two) => {
+    const { send, drain } = await lab({ unique: [{ task: 'work', ...rule }] });
+    await send([call('one', '[]', one), call('two', '[]', two)]);
+    expect(await drain()).toEqual(['one', 'two=one']);
+  });
+});
+
 describe('deduplication (`unique`) of calls with custom message headers', () => {
   test.each([{}, { key: 'args[0]' }])(
     'runs equal calls with different tenant headers one at a time, and shares results only within a tenant: %j',

@@ -1,41 +1,45 @@
-import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonicalText } from '#core/tasks/cache/canonical-text.ts';
+import type { JsonText } from '#core/base/json-text.ts';
+import { callKeyText, itemKeyText } from '#core/tasks/cache/call-key.ts';
 
-const parsedOnly = (text: string): string => canonicalText(`["", ${text}]`, Infinity).slice('["",'.length, -1);
-const vector = `[${Array.from({ length: 40 }, (_, at) => `${at}.250`).join(', ')}]`;
+const context = { version: '', isBinary: false, queue: ['redis', 'jobs'], headers: [] } as const;
+const keyOf = (argument: string, kwargs = '{}'): string =>
+  callKeyText({ task: 'f', args: [argument as JsonText], kwargs: kwargs as JsonText }, context);
+const keysOf = (text: string): readonly string[] => [
+  keyOf(text),
+  keyOf('1', `{"a": ${text}}`),
+  itemKeyText('', text as JsonText),
+];
 
-const space = fc.constantFrom('', ' ', '\t', '\r\n');
-const key = fc.constantFrom('"a"', String.raw`"\u0061"`, '"b c"', '"10"', '"9"', '"__proto__"', '"é"', '""');
-const number = fc.constantFrom('1', '1.0', '-0', '1E+400', '12345678901234567890', 'NaN', '-Infinity');
-const { value: jsonText } = fc.letrec<{ value: string }>((tie) => ({
-  value: fc
-    .tuple(
-      space,
-      fc.oneof(
-        { maxDepth: 6 },
-        fc.oneof(number, key, fc.constantFrom(vector, `"${vector}"`, 'null', 'true')),
-        fc.array(tie('value'), { maxLength: 3 }).map((items) => `[${items.join(',')}]`),
-        fc
-          .array(fc.tuple(key, tie('value')), { maxLength: 4 })
-          .map((fields) => `{${fields.map((field) => field.join(':')).join(', ')}}`),
-      ),
-      space,
-    )
-    .map((parts) => parts.join('')),
-}));
+/** The text that 0.11.0 hashed, given the arguments with sorted keys and without whitespace. */
+const releasedKeyOf = (argument: string, kwargs = '{}'): string =>
+  `["f","",false,["redis","jobs"],[]]\n0 ${kwargs.length} ${kwargs}\n0 ${argument.length} ${argument}`;
 
-describe('the text of an argument in a cache key', () => {
-  it('ignores whitespace and key order around a vector, and keeps its numbers and strings as written', () => {
-    expect(canonicalText(`{"v": [${vector}], "id": "a b"}`)).toBe(`{"id":"a b","v":[${vector.replaceAll(' ', '')}]}`);
+describe('the cache key of a call', () => {
+  it.each([
+    ['{"add": 1, "times": 2}', '{"times": 2, "add": 1}'],
+    ['[{"v": {"a": [1], "b": [1]}}]', '[{"v": {"b": [1], "a": [1]}}]'],
+    ['{"1": 0, "2": 0}', '{"2": 0, "1": 0}'],
+    ['[1]', '[1.0]'],
+    ['"a b"', '"ab"'],
+  ])('differs for %s and %s, as an argument, a keyword argument and an item', (one, other) => {
+    expect(new Set([...keysOf(one), ...keysOf(other)]).size).toBe(6);
   });
 
-  it('is the same whether lists of numbers are parsed or not, so that stored entries are found', async () => {
-    await fc.assert(
-      fc.property(jsonText, (text) => {
-        expect(canonicalText(text)).toBe(parsedOnly(text));
-      }),
-      { numRuns: 300 },
+  it('ignores whitespace, escapes and the order of keyword arguments', () => {
+    expect(keysOf(String.raw`{ "\u00e9": [1.0, NaN],  "a": "\"" }`)).toEqual(
+      keysOf(String.raw`{"é":[1.0,NaN],"a":"\""}`),
     );
+    expect(keyOf('1', '{"a": {"y": 1, "x": 2}, "b": 2}')).toBe(keyOf('1', '{"b": 2, "a": {"y": 1, "x": 2}}'));
+  });
+
+  it('finds no entry of 0.11.0 if an argument has an object with several keys, even in sorted order', () => {
+    expect(keyOf('[{"a":1,"b":2}]')).not.toBe(releasedKeyOf('[{"a":1,"b":2}]'));
+    expect(keyOf('1', '{"k":{"a":1,"b":2}}')).not.toBe(releasedKeyOf('1', '{"k":{"a":1,"b":2}}'));
+  });
+
+  it('finds the entry of 0.11.0 if its arguments have only one possible order', () => {
+    const key = keyOf(String.raw`[{"a": 1.0}, "x", {"b": ",\"c\":"}]`, '{"z": 1, "k": [2]}');
+    expect(key).toBe(releasedKeyOf(String.raw`[{"a":1.0},"x",{"b":",\"c\":"}]`, '{"k":[2],"z":1}'));
   });
 });
