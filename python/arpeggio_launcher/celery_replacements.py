@@ -51,6 +51,7 @@ from .dead_letters.unknown_task import name_pool_in_result
 from .endings.escaped_errors import end_whatever_escapes
 from .endings.final_hooks import BEFORE_SUCCESS_HOOKS
 from .endings.partial_reads import finish_partial_read, resume_partial_read, stop_if_postponed, stop_unless_reading
+from .endings.raised_errors import describe_for_main_process
 from .endings.watched_request import conclude_before_terminating
 from .errbacks import call_with_own_exception
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
@@ -290,6 +291,13 @@ class Replacements:
     def _ending(self) -> Iterator[Replacement]:
         steps, primary_calls, rabbit = self._parts.canvas_steps, self._parts.primary_calls, self._rabbit
         hooks = self._parts.final_hooks
+        # Tells the main process the name and message of an exception, which pickling may lose.
+        yield wrap('celery.app.trace:TraceInfo.handle_error_state(self, task, req)', describe_for_main_process)
+        # Stores them with the retry of a step.
+        yield wrap(
+            'celery.backends.base:Backend.mark_as_retry(self, task_id, exc, traceback, request)',
+            base_classes.record_base_classes,
+        )
         # These two share the end of a `unique` task that has raised.
         yield wrap(
             'celery.app.trace:TraceInfo.handle_failure(self, task, req, store_errors, call_errbacks)',

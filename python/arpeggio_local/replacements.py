@@ -10,6 +10,7 @@ from typing import Iterator
 from arpeggio_launcher.batching.calls import defer_postrun, skip_repeated_prerun
 from arpeggio_launcher.coroutines.late_writes import drop_if_late, refuse_if_late
 from arpeggio_launcher.coroutines.tasks import replacements_for_asyncio
+from arpeggio_launcher.endings.raised_errors import describe_for_main_process
 from arpeggio_launcher.errbacks import call_with_own_exception
 from arpeggio_launcher.large_values.arguments import retry_with_values
 from arpeggio_launcher.large_values.results import LargeResults, mark_reference
@@ -42,6 +43,8 @@ def replacements_for_runner(large: LargeResults) -> Iterator[Replacement]:
     yield wrap(f'{TASK}.update_state', drop_if_late, hold_own_end, store_progress)
     yield wrap(f'{ANY_BACKEND}.mark_as_done', drop_if_late, store_success)
     yield wrap(f'{ANY_BACKEND}.mark_as_failure', drop_if_late, record_base_classes, store_other_end)
+    yield wrap(f'{ANY_BACKEND}.mark_as_retry', record_base_classes)
+    yield wrap('celery.app.trace:TraceInfo.handle_error_state', describe_for_main_process)
     yield wrap(f'{ANY_BACKEND}.mark_as_revoked', drop_if_late, store_other_end)
     yield wrap(f'{ANY_BACKEND}._call_task_errbacks', call_with_own_exception)
     yield wrap(f'{BACKEND}.store_result', drop_if_late, large.store_by_reference)

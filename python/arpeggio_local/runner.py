@@ -27,7 +27,7 @@ from arpeggio_launcher.batching.running_batch import RunningBatch
 from arpeggio_launcher.consuming.call_state import state_of
 from arpeggio_launcher.coroutines.receivers import await_receivers
 from arpeggio_launcher.endings.conclusion import Conclusion
-from arpeggio_launcher.endings.ending import brief
+from arpeggio_launcher.endings.raised_errors import brief
 from arpeggio_launcher.endings.request_hook import RequestHook
 from arpeggio_launcher.large_values.arguments import LargeArguments
 from arpeggio_launcher.liveness.work_done import WorkDone

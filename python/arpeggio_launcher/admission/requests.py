@@ -29,7 +29,8 @@ from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.intake import Intake
 from ..consuming.running_tasks import is_batched
 from ..dead_letters.writer import encode_dead_letter, keep_dead_letter, message_in
-from ..endings.ending import Ending, brief
+from ..endings.ending import Ending
+from ..endings.raised_errors import brief
 from ..endings.request_hook import RequestHook
 from ..pod_status import log
 from ..suspects.causes import lost_workers_in, read_cause

@@ -15,6 +15,7 @@ from celery.app.task import Context
 from celery.exceptions import Reject, Retry, TaskPredicate
 from celery.utils.serialization import get_pickleable_exception
 
+from ..endings.raised_errors import add_description
 from ..replacing import Wrapper
 from ..shared_with_operator import GIVEN_VALUES_HEADER
 from ..unique.awaiting_calls import is_awaited
@@ -132,7 +133,7 @@ def info_of(error: object) -> ExceptionInfo:
     """The exception must be sent to the main process, and `ExceptionInfo` needs a traceback."""
     if isinstance(error, Exception) and error.__traceback__:
         portable = get_pickleable_exception(error)
-        return ExceptionInfo((type(portable), portable, error.__traceback__))
+        return add_description(ExceptionInfo((type(portable), portable, error.__traceback__)), error)
     try:
         raise error if isinstance(error, Exception) else Exception(error)
     except Exception as raised:

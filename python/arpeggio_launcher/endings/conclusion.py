@@ -23,8 +23,9 @@ from ..consuming.running_tasks import is_merged, unsettled_requests
 from ..pod_status import log
 from ..shared_with_operator import INTERRUPTED_ERROR, SENT_AGAIN_HEADER, STOP_WAIT_SECONDS
 from ..suspects.losses import PoisonMessage
-from .ending import Ending, Settlement, brief
+from .ending import Ending, Settlement
 from .killed_child import MemoryKills
+from .raised_errors import brief
 
 if TYPE_CHECKING:
     from ..attempts.observer import AttemptObserver

@@ -15,11 +15,11 @@ from billiard.einfo import ExceptionInfo
 from billiard.exceptions import Terminated, WorkerLostError
 from celery import VERSION
 from celery.exceptions import Ignore, Reject, Retry
-from celery.utils.serialization import UnpickleableExceptionWrapper
 from celery.utils.time import maybe_make_aware
 
 from ..pod_status import log
 from ..shared_with_operator import MAX_ERROR_CHARACTERS, MAX_TRACEBACK_CHARACTERS
+from .raised_errors import brief, cause_of
 
 # Marks the Ignore that `Task.replace` raises. It is an argument, because only `args` survive leaving a pool process.
 REPLACED_BY = 'arpeggio: replaced by '
@@ -80,6 +80,8 @@ def ending_by(info: ExceptionInfo, was_traced: bool) -> Ending:
     if isinstance(error, Terminated):
         return Ending('Stopped', {'error': 'terminated'})
     state, details = event_fields_of(error)
+    if state in ('Raised', 'Retrying'):
+        details['error'] = getattr(info, 'arpeggio_error', details['error'])
     traceback = str(info.traceback or '')[-MAX_TRACEBACK_CHARACTERS:]
     was_traced = was_traced and not isinstance(error, Reject)
     return Ending(state, details, error, traceback, info, is_stored=was_traced, was_traced=was_traced)
@@ -115,15 +117,8 @@ def _event_fields_of(error: BaseException, now: float) -> tuple[str, dict[str, A
     if isinstance(error, Retry):
         when = error.when  # Celery takes an eta without a zone for UTC.
         until = maybe_make_aware(when).timestamp() if isinstance(when, datetime) else now + float(when or 0)
-        text = brief(error.exc) if error.exc else f'Retry({str(error)[: MAX_ERROR_CHARACTERS // 2]!r})'
+        text = (
+            brief(cause_of(error) or error.exc) if error.exc else f'Retry({str(error)[: MAX_ERROR_CHARACTERS // 2]!r})'
+        )
         return 'Retrying', {'error': text, 'untilMs': int(until * 1000)}
     return 'Raised', {'error': brief(error)}
-
-
-def brief(error: object) -> str:
-    try:
-        # Celery wraps an exception that cannot be pickled, and keeps its repr.
-        is_wrapped = isinstance(error, UnpickleableExceptionWrapper)
-        return str(getattr(error, 'text', None) if is_wrapped else repr(error))[:MAX_ERROR_CHARACTERS]
-    except Exception:
-        return type(error).__name__

@@ -21,6 +21,7 @@ from celery.worker.request import Request
 from ..large_values.results import HANDED_OVER
 from ..replacing import Deferred, replace_all, wrapping
 from .ending import Ending, event_fields_of
+from .raised_errors import original_of
 
 # The call's hash, when it ended, the state of its attempt, when a retry is due, and the error or the replacement.
 ENTRY = struct.Struct('qd12sq220s')
@@ -53,7 +54,7 @@ class FinalHooks:
     ) -> None:
         """The errbacks and the chord have their part of the failure by then."""
         mark(backend, task_id, exc, *args, **kwargs)
-        self._note(kwargs.get('request'), task_id, *event_fields_of(exc))
+        self._note(kwargs.get('request'), task_id, *event_fields_of(original_of(exc)))
 
     def note_handover(self, handle: Callable[..., Any], info: TraceInfo, task: Task, req: Any, **options: Any) -> Any:
         """For `Retry` and `Ignore`. The task has sent its retry or its replacement before it raised them."""

@@ -29,7 +29,8 @@ from ..consuming.instructions import Instructions
 from ..consuming.intake import is_shutting_down
 from ..consuming.rate_limits import RateLimits
 from ..consuming.running_tasks import is_merged, requests_in_work
-from ..endings.ending import Ending, brief
+from ..endings.ending import Ending
+from ..endings.raised_errors import brief, message_of
 from ..pod import Pod
 from ..pod_status import log, report_termination
 from ..step_ids import call_of
@@ -130,7 +131,7 @@ class Ejection:
             einfo.arpeggio_failure = self._describe(error)
 
     def _describe(self, error: BaseException) -> dict[str, Any]:
-        types, message = _types_of(error), _message_of(error)
+        types, message = _types_of(error), message_of(error)
         is_fatal = any(
             fatal.get('type', types[0]).rpartition('.')[2] in types and fatal.get('message', '') in message
             for fatal in self._fatal_errors
@@ -163,10 +164,3 @@ def _types_of(error: BaseException) -> list[str]:
     if isinstance(error, UnpickleableExceptionWrapper):
         return [error.exc_cls_name]
     return [each.__name__ for each in type(error).__mro__]
-
-
-def _message_of(error: BaseException) -> str:
-    try:
-        return str(error)
-    except Exception:  # An application can put anything into its exceptions.
-        return ''

@@ -1,6 +1,7 @@
-"""Stores the base classes of a step's exception beside its name, so that `retry.for` matches subclasses.
+"""Stores the base classes of a step's exception beside its name, so that `retry.for` matches subclasses. If Celery has
+replaced the exception, the name and message of the original are stored too.
 
-`core/celery/results/exception-classes.ts` reads them. Celery's clients ignore the field.
+`core/runs/workflow/state/failure.ts` reads these fields. Celery's clients ignore them.
 """
 
 from __future__ import annotations
@@ -13,20 +14,32 @@ from typing import Any, Callable
 from celery import current_task, states
 from celery.backends.base import Backend
 
+from ..endings.raised_errors import message_of, original_of
+from ..shared_with_operator import MAX_TRACEBACK_CHARACTERS
 from ..step_ids import is_of_workflow
 
 
 def record_base_classes(
     mark: Callable[..., None], backend: Backend, task_id: str, exc: BaseException, *args: Any, **kwargs: Any
 ) -> None:
+    """Wraps the storing of a failure and of a retry, whose `exc` may be None."""
     request = kwargs.get('request')
     if current_task and request is current_task.request and is_of_workflow(task_id, vars(request)):
-        raised: type = type(sys.exc_info()[1] or exc)  # `exc` has another class if the task's own cannot be pickled.
-        others = [each for each in raised.__mro__ if each not in (type(exc), Exception, BaseException, object)]
-        if raised.__module__ != 'builtins':  # The operator knows those.
-            request.arpeggio_bases = [f'{each.__module__}.{each.__qualname__}' for each in others]
-            request.arpeggio_bases += exported_names(raised)
+        request.arpeggio_error_fields = _fields_of(exc) if isinstance(exc, BaseException) else {}
     mark(backend, task_id, exc, *args, **kwargs)
+
+
+def _fields_of(exc: BaseException) -> dict[str, Any]:
+    original, fields = original_of(exc), {}
+    raised: type = type(original)
+    if raised.__module__ != 'builtins':  # The operator knows those.
+        others = [each for each in raised.__mro__ if each not in (type(exc), Exception, BaseException, object)]
+        bases = [*(f'{each.__module__}.{each.__qualname__}' for each in others), *exported_names(raised)]
+        fields = {'exc_bases': bases} if bases else {}
+    if original is exc:
+        return fields
+    message = message_of(original)[:MAX_TRACEBACK_CHARACTERS]
+    return {**fields, 'exc_raised': {'type': raised.__qualname__, 'module': raised.__module__, 'message': message}}
 
 
 @functools.lru_cache(256)
@@ -48,7 +61,7 @@ def exported_names(raised: type) -> tuple[str, ...]:
 
 def add_base_classes(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
     meta = get_meta(*args, **kwargs)
-    bases = meta['status'] == states.FAILURE and getattr(kwargs.get('request'), 'arpeggio_bases', None)
-    if bases and isinstance(meta['result'], dict):
-        meta['result'] = {**meta['result'], 'exc_bases': bases}
+    fields = getattr(kwargs.get('request'), 'arpeggio_error_fields', None)
+    if fields and meta['status'] in (states.FAILURE, states.RETRY) and isinstance(meta['result'], dict):
+        meta['result'] = {**meta['result'], **fields}
     return meta

@@ -21,7 +21,7 @@ from celery.exceptions import Ignore
 from celery.utils.saferepr import saferepr
 from kombu.exceptions import DecodeError
 
-from ..endings.ending import brief
+from ..endings.raised_errors import brief
 from ..replacing import Wrapper
 from ..request_placeholders.children import add_children
 from ..request_placeholders.own_ends import with_own_end_held

@@ -76,21 +76,32 @@ function engineError(type: string, message: string, own?: string): JsonText {
   return excOf({ type, module: engineModule, message, ...defined({ own }) });
 }
 
-function excOf({ type, module, message, bases, own }: ParsedError): JsonText {
+function excOf({ type, module, message, bases, own, raised }: ParsedError): JsonText {
   // Undefined fields are left out.
-  return stringifyJson({ exc_type: type, exc_message: [message], exc_module: module, exc_bases: bases, exc_own: own });
+  const added = { exc_bases: bases, exc_own: own, exc_raised: raised };
+  return stringifyJson({ exc_type: type, exc_message: [message], exc_module: module, ...added });
 }
 
 /** Limits the size of every part, because a class may have any name, and any number of base classes. */
 function shortened(exc: JsonText): ParsedError {
-  const { type, module, message, bases, own } = readError(exc);
-  const named = (name: string): string => truncateText(name, limits.classNameCharacters);
+  const { bases, own, raised, ...error } = readError(exc);
   return {
-    type: named(type),
-    module: named(module),
-    message: truncateText(message, limits.shownErrorCharacters),
-    ...defined({ bases: bases?.slice(0, 16).map(named), own: own && truncateText(own, limits.shownErrorCharacters) }),
+    ...shortenedParts(error),
+    ...defined({
+      bases: bases?.slice(0, 16).map(shortenedName),
+      own: own && truncateText(own, limits.shownErrorCharacters),
+      raised: raised && shortenedParts(raised),
+    }),
   };
+}
+
+function shortenedParts({ type, module, message }: ErrorParts): ErrorParts {
+  const text = truncateText(message, limits.shownErrorCharacters);
+  return { type: shortenedName(type), module: shortenedName(module), message: text };
+}
+
+function shortenedName(name: string): string {
+  return truncateText(name, limits.classNameCharacters);
 }
 
 function cut(traceback: JsonText): JsonText {
@@ -102,11 +113,16 @@ function cut(traceback: JsonText): JsonText {
   );
 }
 
-export interface ParsedError {
+export interface ErrorParts {
   readonly type: string;
   /** The module of the exception's class. Empty if not known. */
   readonly module: string;
   readonly message: string;
+}
+
+export interface ParsedError extends ErrorParts {
+  /** What the task raised, if that could not be pickled, and so Celery has stored another exception. */
+  readonly raised?: ErrorParts;
   /** The names of its base classes, if the worker sent them. */
   readonly bases?: readonly string[];
   /** The message without the parts of a task's error that the engine quotes in it. */
@@ -128,12 +144,24 @@ export function readError(exc: JsonText): ParsedError {
     message: text,
     ...(Array.isArray(bases) ? { bases: bases.filter((each) => typeof each === 'string') } : {}),
     ...(typeof own === 'string' ? { own } : {}),
+    ...raisedIn(value as Fields),
   };
 }
 
-/** Like `readError`, but prefers the message that Python printed in the traceback, if there is one. */
+function raisedIn({ exc_raised: raised }: Fields): Pick<ParsedError, 'raised'> {
+  const { type, module, message } = (raised ?? {}) as Fields;
+  const isValid = typeof type === 'string' && typeof module === 'string' && typeof message === 'string';
+  return isValid ? { raised: { type, module, message } } : {};
+}
+
+/**
+ * Like `readError`, but returns what the task raised, and prefers the message that Python printed in the traceback. The
+ * class that Celery stored in its place counts as a base class.
+ */
 export function readFailure({ exc, traceback }: Failure): ParsedError {
   const error = readError(exc);
+  if (error.raised !== undefined)
+    return { ...error.raised, bases: [`${error.module}.${error.type}`, ...(error.bases ?? [])] };
   const text = parseOrText(traceback);
   const message = typeof text === 'string' ? messageFromTraceback(text, error.type) : undefined;
   return message === undefined ? error : { ...error, message };
