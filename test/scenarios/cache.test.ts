@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
+import { taskIdOf } from '#core/runs/workflow/publish/message.ts';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
 import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { withoutCachedResults } from '../../tools/simulation/world-config/without-cached-results.ts';
@@ -57,6 +58,35 @@ describe('a task whose result is found in the cache', () => {
     const { resultTaskId = '' } = shown(await world.start(engine, 'b', train));
     expect(await world.results.read([resultTaskId])).toEqual([expect.stringContaining('"result": "model"')]);
   });
+
+  test.each([
+    { characters: 1_000, computed: 40, hits: 40 },
+    { characters: 50_000, computed: 40, hits: 0 },
+    { characters: 450_000, computed: 0, hits: 0 },
+  ])(
+    'in a map of 40 results with $characters characters leaves $hits copies under task ids, and its first run $computed',
+    async ({ characters, computed, hits }) => {
+      const { world, engine } = await opened();
+      const spec = { chain: [{ map: { task: 'embed', range: 40, cache } }, { map: { task: 'measure' } }] };
+      const copies: number[] = [];
+      for (const name of ['a', 'b']) {
+        const driver = await world.start(engine, name, spec);
+        for (let left = name === 'a' ? 80 : 40; left > 0; left -= 1) {
+          await expect.poll(() => world.waiting.length).toBeGreaterThan(0);
+          const taken = world.take();
+          const [item] = taken.args;
+          await world.succeed(taken, typeof item === 'string' ? item.length : 'v'.repeat(characters));
+        }
+        await expect.poll(() => shown(driver).result).toEqual(Array<number>(40).fill(characters));
+        const step = driver.run.plan.steps.findIndex((each) => 'cache' in each);
+        const ids = Array.from({ length: 40 }, (_, member) =>
+          taskIdOf(driver.run.identity, { step, member, attempt: 0 }),
+        );
+        copies.push((await world.results.read(ids)).filter(Boolean).length);
+      }
+      expect(copies).toEqual([computed, hits]);
+    },
+  );
 
   test("uses the cached result only if that result is younger than the step's `ttl`", async () => {
     const { world, engine } = await opened();

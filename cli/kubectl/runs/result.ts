@@ -181,7 +181,9 @@ function valueOf(taskId: string, found: StoredResult, ifGone?: string): unknown 
       throw new Unusable(`task ${taskId} has no result: its state in the result backend is ${found.stored}`);
     case 'Gone':
       throw new Unusable(
-        ifGone ?? `the result of task ${taskId} is no longer in the result backend, which keeps results for a day`,
+        ifGone ??
+          `the result of task ${taskId} is no longer in the result backend, which keeps results for a day, and those ` +
+            'of a large map with cache not at all',
       );
     case 'TooLong':
       throw new Unusable(

@@ -12,7 +12,7 @@ export const resultFamilies: readonly KeyFamily[] = [
     lifetime:
       '`result_expires`, by default a day. [Results needed to retry a Workflow written in ' +
       "YAML](../operate/redis-sizing.md#what-a-run-keeps) last as long as their run, a final result as long as its Workflow, and workers' reports 15 s " +
-      'to 7 days. The list lasts 30 days',
+      'to 7 days. A cache hit goes with its Workflow. The list lasts 30 days',
     cap: 'none',
     deletedBy: "Redis, or `forget()`. The operator deletes workers' reports, duplicates and ignored results",
     lingerSeconds: days,

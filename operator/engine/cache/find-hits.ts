@@ -1,5 +1,5 @@
-// Looks up a run's due tasks in the result cache, and stores each hit as the task's Celery result, so that the task
-// need not run.
+// Looks up a run's due tasks in the result cache, so that they need not run, and stores hits as their tasks' Celery
+// results.
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
 import type { JsonText } from '#core/base/json-text.ts';
@@ -7,6 +7,7 @@ import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { CacheEntry } from '#core/tasks/cache/cache-entry.ts';
 import { otherImageOf } from '#core/tasks/cache/entry-images.ts';
 import { endsWithRelease, isOfRelease } from '#core/tasks/cache/entry-release.ts';
+import { keepsCopy } from '#core/tasks/cache/result-copies.ts';
 import { withoutMarks, hasListParts, hasReference } from '#core/celery/values/large-value.ts';
 import { joinListItems } from '#core/celery/values/list-parts.ts';
 import { encodeResultMeta } from '#core/celery/results/result-meta.ts';
@@ -124,8 +125,9 @@ function hitOf(
 }
 
 /**
- * Stores each result under the id of its task, as a worker would have, so that `AsyncResult` finds it. A list that
- * contains slices of stored lists is skipped: no worker can return one, so it would be read back as plain text.
+ * Stores results under the ids of their tasks, as a worker would have, so that `AsyncResult` finds them until the run is
+ * deleted. A list that contains slices of stored lists is skipped: no worker can return one, so it would be read back as
+ * plain text.
  */
 export async function storeHits(
   { identity, view }: CachingRun,
@@ -133,7 +135,7 @@ export async function storeHits(
   { results, clock }: CachePorts,
 ): Promise<void> {
   const dateDone = isoOf(clock.nowMs());
-  const whole = hits.filter(({ result }) => !hasListParts(result));
+  const whole = hits.filter((hit) => keepsCopy(view, hit, 'Hit') && !hasListParts(hit.result));
   const writes = whole.map(({ at, step, member, result: kept }) => {
     const { attempt } = readSlot(view.state.slots, at);
     const id = taskIdOf(identity, { step: step.index, member, attempt });

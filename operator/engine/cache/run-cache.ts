@@ -3,8 +3,10 @@
 // until its lookup has missed.
 import { chunksOf } from '#core/base/chunks.ts';
 import { defined } from '#core/base/defined.ts';
+import type { JsonText } from '#core/base/json-text.ts';
 import { sizeOfResult, type NewEntry } from '#core/tasks/cache/cache-entry.ts';
 import type { CacheObservations } from '#core/tasks/cache/cache-status.ts';
+import { keepsCopy } from '#core/tasks/cache/result-copies.ts';
 import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
 import { stepAt } from '#core/runs/canvas/plan.ts';
 import { listItems } from '#core/celery/values/list-parts.ts';
@@ -13,6 +15,7 @@ import type { Decision } from '#core/runs/workflow/decide/decide.ts';
 import type { Observation } from '#core/runs/workflow/decide/observation.ts';
 import { routingClassOf, stepOfRoutingClass } from '#core/runs/workflow/evaluate/routing-class.ts';
 import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
+import { taskIdOf } from '#core/runs/workflow/publish/message.ts';
 import { enclosingMapOf } from '#core/runs/workflow/state/expanded-map.ts';
 import { forEachTaskSlot, taskSlotOf } from '#core/runs/workflow/state/layout.ts';
 import { isCachedAt, isInFlight, readSlot, slotStateAt } from '#core/runs/workflow/state/slots.ts';
@@ -32,7 +35,12 @@ interface SentCall extends KeyedCall {
   readonly attempt: number;
 }
 
-/** Each pass of the run calls `indexCallsInFlight`, `withHits`, `sendable`, `settle` and `takeFindings`, in this order. */
+interface SucceededCall extends SentCall {
+  readonly result: JsonText;
+  readonly worker: string | undefined;
+}
+
+/** Each pass of the run calls `indexCallsInFlight`, `withHits`, `sendable`, `settle`, `onRecorded` and `takeFindings`. */
 export class RunCache implements CacheObservations {
   readonly hitsFrom = new Map<number, string>();
   readonly otherImages = new Map<number, string>();
@@ -48,6 +56,8 @@ export class RunCache implements CacheObservations {
   /** By state slot. */
   readonly #sent = new Map<number, SentCall>();
   #hits: readonly Hit[] = [];
+  /** By state slot: the task ids of this pass's results that need no copy once the run has recorded them. */
+  #unneededCopies: ReadonlyMap<number, string> = new Map();
   #runAgain: ReadonlySet<number> = new Set();
   #hasMore = false;
   #lacksTexts = false;
@@ -199,10 +209,15 @@ export class RunCache implements CacheObservations {
     { landed }: Decision,
     published: readonly { at: number }[],
   ): Promise<void> {
-    const { view, settings } = this.#run;
+    const { view, settings, identity } = this.#run;
     const { cache, telemetry } = this.#ports;
     const sent = published.flatMap(({ at }) => this.#due.take(at) ?? []);
-    const computed = seen.flatMap((each) => this.#entriesOf(each) ?? []);
+    const successes = seen.flatMap((each) => this.#successOf(each) ?? []);
+    const computed = successes.map((each) => entriesOf(this.#run, each, this.#ports));
+    const unneeded = successes.filter((each) => !keepsCopy(view, each, 'Computed'));
+    this.#unneededCopies = new Map(
+      unneeded.map(({ at, step, member, attempt }) => [at, taskIdOf(identity, { step: step.index, member, attempt })]),
+    );
     const over = landed.flatMap((at) => this.#sent.get(at) ?? []);
     for (const call of sent) this.#beginCall(call);
     const hits = this.#hits.filter(({ at }) => isCachedAt(view.state.slots, at));
@@ -218,6 +233,13 @@ export class RunCache implements CacheObservations {
     if (hits.length + sent.length + entries.length === 0) return;
     const [misses, bypassed] = settings.noCache === true ? [0, sent.length] : [sent.length, 0];
     telemetry?.cacheUsed(settings.run.namespace, { hit: hits.length, miss: misses, bypassed, ...kept });
+  }
+
+  /** Call it once the decision is written. A copy whose deletion fails expires like any other result. */
+  onRecorded(records: Decision['records']): void {
+    const ids = records.flatMap(({ at }) => this.#unneededCopies.get(at) ?? []);
+    this.#unneededCopies = new Map();
+    if (ids.length > 0) this.#ports.results.forget(ids).catch(() => undefined);
   }
 
   /**
@@ -266,14 +288,14 @@ export class RunCache implements CacheObservations {
     return areKnown;
   }
 
-  /** The cache entries for a success. Only the attempt in flight is known to have had the arguments of its keys. */
-  #entriesOf(seen: Observation): Promise<readonly NewEntry[]> | undefined {
+  /** A success that may be cached. Only the attempt in flight is known to have had the arguments of its keys. */
+  #successOf(seen: Observation): SucceededCall | undefined {
     const { plan, state } = this.#run.view;
     // A task that changed its own canvas did more than return a value.
     if (seen.seen !== 'Succeeded' || 'cleared' in seen || 'added' in seen) return undefined;
     const call = this.#sent.get(taskSlotOf(plan, state.maps, seen) ?? -1);
     const isAccepted = call?.attempt === seen.attempt && slotStateAt(state.slots, call.at) === 'Succeeded';
-    return isAccepted ? entriesOf(this.#run, call, seen, this.#ports) : undefined;
+    return isAccepted ? { ...call, result: seen.result, worker: seen.worker } : undefined;
   }
 
   /** The state slots of the cached calls in flight whose keys are not known. */
@@ -336,12 +358,8 @@ class GroupedMapGate {
 }
 
 /** Returns the cache entries for a call that succeeded: one, or one for each item of a chunk or batch. */
-async function entriesOf(
-  run: CachingRun,
-  call: KeyedCall,
-  { result: whole, worker }: Extract<Observation, { seen: 'Succeeded' }>,
-  { cache }: CachePorts,
-): Promise<readonly NewEntry[]> {
+async function entriesOf(run: CachingRun, call: SucceededCall, { cache }: CachePorts): Promise<readonly NewEntry[]> {
+  const { result: whole, worker } = call;
   const keys = entryKeysOf(call);
   const results = call.items === undefined ? [whole] : listItems(whole);
   if (results?.length !== keys.length) return [];

@@ -324,6 +324,7 @@ export class LiveRun {
     const isRare = request.cancel !== undefined || request.newRound !== undefined;
     if (isRare) this.inbox.putBack(seen);
     else this.#memory.settle(request, reply.rev);
+    this.cache?.onRecorded(request.records);
     this.#mayBeStale = isRare;
     return { did: 'Something', wasWritten: true };
   }

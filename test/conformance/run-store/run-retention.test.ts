@@ -110,6 +110,21 @@ test("the task results of a deleted run keep their original expiry, and the run'
   }
 });
 
+test('the copies of cache hits are deleted with their run, unless a hit is the result of the run', async () => {
+  const { client, store, retention } = storesOf('hits');
+  const { run, fence } = await beginRun(store);
+  const records = [0, 1, 2].map((at) => ({ at, slot: slot('Succeeded', at < 2 ? { cached: true } : {}) }));
+  await store.advance(run, request(fence, 0, { records }));
+  await store.end(run);
+  const results = records.map(
+    ({ at }) =>
+      `celery-task-meta-${encodeTaskId({ ...run, round: 0, step: at, member: 0, attempt: 0, kind: 'Message' })}`,
+  );
+  for (const key of results) await client.set(key, 'stored', 'EX', 60);
+  await retention.delete(run.uid);
+  expect(await client.mget(results)).toEqual(['stored', null, 'stored']);
+});
+
 test("the clean-up of Redis deletes only the data of runs that no longer exist, even if the operator's watch cache is stale", async () => {
   const stores = storesOf('lagging');
   const runs = [(await runWith(stores)).run, (await runWith(stores)).run, (await runWith(stores)).run];

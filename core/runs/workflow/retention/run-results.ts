@@ -26,7 +26,7 @@ export interface ResultsAtDeletion {
   readonly ids: readonly string[];
   /** The ids whose time to live determines how long a client can read results of the run. */
   readonly readable: readonly string[];
-  /** The engine's ids whose results can be deleted, because the client reads the copies under its client ids. */
+  /** The engine's ids whose results can be deleted: the client has copies under its client ids, or the cache has. */
   readonly duplicates: readonly string[];
 }
 
@@ -71,7 +71,9 @@ export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): Res
   const tasks = startedTasks(run);
   const rootId = rootIdOf(identityOf(run));
   const ids = [rootId, ...tasks.map(({ id }) => id)];
-  if (!tasks.some(({ slot }) => slot.given)) return { ids, readable: ids, duplicates: [] };
+  // The outcome of a run stays for its client, also if it is a hit.
+  const hits = tasks.filter(({ slot, id }) => slot.cached === true && id !== rootId).map(({ id }) => id);
+  if (!tasks.some(({ slot }) => slot.given)) return { ids, readable: ids, duplicates: hits };
   // A further round resets the state slots of failed tasks, but their first attempts have left results.
   const aliased = tasks.filter(({ slot }) => slot.given === true || head.round > 0);
   const firstIds = aliased.map(({ at }) =>
@@ -81,7 +83,7 @@ export function resultsAtDeletion(run: EndedRun, hasClientOutcome: boolean): Res
   // The outcome is stored last, and expires according to the settings of the client's app.
   const readable = [rootId, ...ids.filter((id) => !duplicates.has(id))];
   if (!hasClientOutcome) duplicates.delete(rootId);
-  return { ids, readable, duplicates: [...duplicates] };
+  return { ids, readable, duplicates: [...duplicates, ...hits] };
 }
 
 function identityOf({ head: { uid, round, roundsAt }, run48 }: EndedRun): RunIdentity {
