@@ -23,7 +23,8 @@ from celery.worker.request import Request
 from ..consuming.batch_load import batch_load
 from ..consuming.call_state import state_of
 from ..consuming.running_tasks import unsettled_requests
-from ..endings.ending import brief, error_in
+from ..endings.ending import error_in
+from ..endings.raised_errors import brief
 from ..endings.watched_request import conclude_if_ended
 from ..pod_status import log
 from .batch_job import Order, run_batch
