@@ -223,12 +223,14 @@ test("`why` names the pool that holds a claimed GPU, and an eviction for that de
   };
   await expect.poll(why, patiently).toContain('These WorkerPools of the namespace hold example.com/tainted: holder');
 
-  // The finalizer keeps the pod's last status.
-  const finalize = (finalizers: string[]) =>
-    api.call('PATCH', `${path}/${metadata.name}`, { metadata: { finalizers } }, 'application/merge-patch+json');
-  await finalize(['example.com/test']);
+  // The simulated pod then stays terminating, with its last status.
+  const setShutdown = (value: string | null) => {
+    const patch = { metadata: { labels: { 'test.arpeggio.dev/shutdown': value } } };
+    return api.call('PATCH', `${path}/${metadata.name}`, patch, 'application/merge-patch+json');
+  };
+  await setShutdown('hangs');
   onTestFinished(async () => {
-    await finalize([]);
+    await setShutdown(null);
   });
   await device.taint();
   const causes = async () =>

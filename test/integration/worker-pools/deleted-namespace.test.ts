@@ -50,18 +50,24 @@ async function drainingPod(
     name: variable,
     value: 'arpeggio-operator.arpeggio-system.svc:8081',
   });
-  const options = { connection, podUid: metadata.uid, env: { [variable]: `127.0.0.1:${operator.healthPort}` } };
+  const options = {
+    connection,
+    podUid: metadata.uid,
+    env: { [variable]: `127.0.0.1:${operator.healthPort}`, ARPEGGIO_DRAIN_SECONDS: '3600' },
+  };
   const worker =
     runtime === 'Celery'
       ? await startLaunched({ ...options, app })
       : await startWorker({ ...options, tasks, queues: 'celery' });
-  // The finalizer keeps the simulated pod terminating.
-  const finalize = (finalizers: string[]) =>
-    api.call('PATCH', `${pods}/${metadata.name}`, { metadata: { finalizers } }, 'application/merge-patch+json');
-  await finalize(['example.com/test']);
+  // The simulated pod then stays terminating, with its last status.
+  const setShutdown = (value: string | null) => {
+    const patch = { metadata: { labels: { 'test.arpeggio.dev/shutdown': value } } };
+    return api.call('PATCH', `${pods}/${metadata.name}`, patch, 'application/merge-patch+json');
+  };
+  await setShutdown('hangs');
   onTestFinished(async () => {
     await ('attached' in worker ? worker.stop(0) : worker.stop('SIGKILL'));
-    await finalize([]);
+    await setShutdown(null);
   });
   await space.create(
     'Workflow',
