@@ -1,15 +1,9 @@
 import { expect, test } from 'vitest';
+import { seedsIn } from '../support/vitest/property-seeds.ts';
 import { compare } from './documented-graphs/compare.ts';
 import { randomSubmissions } from './documented-graphs/random-graph.ts';
 
-const usualSeeds = '1-300';
-
-function seedsOf(range: string): number[] {
-  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
-  if (first === undefined || Number(last) < Number(first))
-    throw new Error(`ARPEGGIO_GRAPH_SEEDS is ${range}; give one seed, or a range such as 1-1000`);
-  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => Number(first) + n);
-}
+const USUAL_SEEDS = 300;
 
 const features = ['batch', 'cache', 'dependsOn', 'maxFailures', 'maxParallel', 'nested map'];
 const pairs = features.flatMap((one, n) => features.slice(n + 1).map((other) => `${one} with ${other}`));
@@ -20,7 +14,7 @@ const rules = [
   ...['BatchMismatch', 'NotAList', 'ConditionFailed', 'retry', 'PassedOver', 'Continued', 'Cancelled', 'Skipped'],
 ];
 
-const seeds = seedsOf(process.env['ARPEGGIO_GRAPH_SEEDS'] ?? usualSeeds);
+const seeds = seedsIn('ARPEGGIO_GRAPH_SEEDS', `1-${USUAL_SEEDS}`);
 const timeout = 180_000 + 1000 * seeds.length;
 
 test(
@@ -33,7 +27,7 @@ test(
       expect(comparison.differences.slice(0, 12), `ARPEGGIO_GRAPH_SEEDS=${seed}`).toEqual([]);
       for (const rule of comparison.occurred) occurred.add(rule);
     }
-    const wanted = seeds.length < seedsOf(usualSeeds).length ? [] : [...pairs, ...rules];
+    const wanted = seeds.length < USUAL_SEEDS ? [] : [...pairs, ...rules];
     expect(wanted.filter((rule) => !occurred.has(rule))).toEqual([]);
   },
 );

@@ -141,6 +141,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/celery-compatibility/celery-missing-messages.test.ts': 'older releases of Celery',
   'test/integration/celery-compatibility/celery-runs-workflow.test.ts': 'older releases of Celery',
   'test/integration/celery-pools/batch-tasks.test.ts': 'older releases, other pool types, and a process that dies',
+  'test/integration/celery-pools/generated-batches.test.ts': '360 seeds, on each pool type and both brokers',
   'test/integration/celery-pools/celery-async-tasks.test.ts': 'the endings of coroutines in each pool type and Python',
   'test/integration/celery-pools/celery-batches.test.ts': 'RabbitMQ, and the pool type threads',
   'test/integration/celery-pools/celery-busy-after-disconnect.test.ts': 'older releases of Celery',

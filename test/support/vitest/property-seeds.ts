@@ -1,5 +1,5 @@
-// Chooses the random seeds of the property-based tests (fast-check). `test/support/vitest/seed-properties.ts` applies them
-// before each test.
+// Chooses the random seeds of the property-based tests. `test/support/vitest/seed-properties.ts` applies those of
+// fast-check before each test.
 import type { TestOptions } from 'vitest';
 
 declare module 'vitest' {
@@ -27,4 +27,13 @@ export function propertySeed(configured: string | undefined): number {
 /** Test options that repeat a test with each seed that once found a bug: `test('…', alsoWithSeeds(42), …)`. */
 export function alsoWithSeeds(...keptSeeds: readonly number[]): TestOptions {
   return { repeats: keptSeeds.length, meta: { keptSeeds } };
+}
+
+/** The seeds that an environment variable names, as one number or as a range such as `1-1000`. */
+export function seedsIn(variable: string, usual: string): readonly number[] {
+  const range = process.env[variable] ?? usual;
+  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
+  if (first === undefined || Number(last) < Number(first))
+    throw new Error(`${variable} is ${range}; give one seed, or a range such as 1-1000`);
+  return Array.from({ length: Number(last) - Number(first) + 1 }, (_, n) => Number(first) + n);
 }
