@@ -1,5 +1,6 @@
 import os
 import pickle
+import threading
 from contextlib import ExitStack, closing, suppress
 from contextvars import ContextVar
 from copy import deepcopy
@@ -24,6 +25,7 @@ from arpeggio_launcher.user_app.batched_tasks import own_call_classes
 from arpeggio_launcher.user_app.sample_call import sample_call_of
 
 OPEN = 'open'
+session = threading.local()
 
 
 def task_of(function, **options):
@@ -160,6 +162,24 @@ def test_the_hooks_of_a_call_keep_its_context_variables_and_the_attributes_of_it
 
     results, _ = run_batch(lambda _: [each.user for each in current_task.batch_requests], [5, 6], base=Remembering)
     assert (results, seen) == ([5, 6], [('id-0', 5), ('id-1', 6)])
+
+
+def test_a_run_sees_the_variables_on_which_its_calls_agree_although_another_calls_hook_has_cleared_them():
+    tenant = ContextVar('tenant')
+
+    class OfTenant(BatchTask):
+        def before_start(self, task_id, args, kwargs):
+            tenant.set(self.request.tenant)
+            session.tenant, session.call = self.request.tenant, task_id
+
+        def after_return(self, *_):
+            vars(session).clear()
+
+    def answering(items):
+        return [[tenant.get(), session.tenant, getattr(session, 'call', None)] for _ in dividing(items)]
+
+    results, _ = run_batch(answering, [1, 0, 1, 1], base=OfTenant)
+    assert results == [['a', 'a', 'id-0'], 'ZeroDivisionError', ['a', 'a', None], ['a', 'a', None]]
 
 
 def test_calls_whose_hook_gives_them_different_arguments_share_no_run():

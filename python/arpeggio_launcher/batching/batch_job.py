@@ -10,7 +10,7 @@ import contextlib
 import os
 import pickle
 import time
-from typing import Any, Iterator, NamedTuple
+from typing import Any, Callable, Iterator, NamedTuple
 
 from celery import current_app, signals, states
 from celery.app import trace
@@ -71,8 +71,10 @@ class BatchJob:
                         self._journal.add('split')
                         halves.split(wanted)
         finally:
+            self._journal.read()
             for call in self._calls:
-                if call.has_begun and not call.end and call.index in self._journal.withdrawn:
+                has_begun = call.has_begun or not has_first_hooks(self._task)
+                if has_begun and not call.end and call.index in self._journal.withdrawn:
                     call.postrun = call.postrun or {'retval': None, 'state': None}
                 call.close()
 
@@ -82,23 +84,23 @@ class BatchJob:
             for call in self._calls:
                 call.has_begun = self._order.has_begun
             return [self._calls]
-        unchanged, alone = [], []
+        unchanged: list[Call] = []
+        changed: list[Call] = []
         for call in self._calls:
             if not self._enter([call]):
                 continue
             with self._logging([call]):
-                is_unchanged = call.begin()
+                call.begin()
             if call.refusal is not None:
                 self._finish(call)
                 call.close()
-            elif is_unchanged:
-                # Hooks that change the arguments must run again in another process, which has only the message.
+                continue
+            # Otherwise the hooks must run again in another job, which has only the message.
+            if call.has_sent_arguments and not call.has_variables:
                 self._journal.add('begun', call.index)
-                unchanged.append(call)
-            else:
-                alone.append(call)
+            (unchanged if call.has_sent_arguments else changed).append(call)
         groups: dict[object, list[Call]] = {None: unchanged}
-        for call in alone:
+        for call in changed:
             key: object = call
             with contextlib.suppress(Exception):
                 key = pickle.dumps(self._task.arpeggio_split(call.args, call.kwargs)[1:])
@@ -127,7 +129,7 @@ class BatchJob:
             error = None
             with self._logging(calls):
                 try:
-                    values = self._runs.run(request, calls)
+                    values = _with_shared_variables(calls, self._runs.run, request, calls)
                 except Exception as raised:
                     error = raised
                     outcome.update(retval=error, state=states.FAILURE)
@@ -210,3 +212,9 @@ class BatchJob:
             yield
         for call in calls if texts else ():
             call.log += texts[0]
+
+
+def _with_shared_variables(calls: list[Call], run: Callable[..., list[Any]], *args: object) -> list[Any]:
+    """What `task_prerun` sets, the run's own signal has set again."""
+    own = [call.variables for call in calls if call.variables and call.has_variables]
+    return list(own[0].shared_with(own[1:]).run(run, *args)) if len(own) == len(calls) else run(*args)

@@ -21,7 +21,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.batch_load import SOON_SECONDS, batch_load
 from ..consuming.call_state import state_of
 from ..consuming.intake import is_shutting_down
-from ..consuming.running_tasks import unsettled_requests
+from ..consuming.running_tasks import snapshot_of, unsettled_requests
 from ..endings.ending import Ending
 from ..user_app.batched_tasks import is_batch_task
 from .batch_keys import batch_key_of
@@ -150,13 +150,19 @@ class Batcher:
             due_at = min(map(self._due_at, self._waiting.values()), default=0.0)
         seconds, slots = due_at - time.monotonic(), self._parts.intake.slots()
         # Only prefork makes a request wait for its slot, and the end of a task does not wake the loop of other pools.
-        if seconds <= 0 and not (slots and (worker.pool.uses_semaphore or batch_load.busy_slots() < slots)):
+        if seconds <= 0 and not (slots and (worker.pool.uses_semaphore or self._free_slots())):
             seconds = min(MAX_POLL_SECONDS, max(MIN_POLL_SECONDS, (time.monotonic() - self._ended_at) / 10))
         if seconds > 0:
             self._check_after(seconds)
         else:
             self._awaits_slot = True
             worker.process_task(self)
+
+    def _free_slots(self) -> int:
+        """The intake may hold requests back until these calls have left, so those take no slot."""
+        intake = self._parts.intake
+        held_back = sum(not intake.is_dispatched(each) for each in snapshot_of(state.reserved_requests))
+        return max(0, intake.slots() - batch_load.busy_slots() + held_back)
 
     def _due_at(self, requests: list[Request]) -> float:
         first, call = requests[0], state_of(requests[0])
@@ -198,8 +204,7 @@ class Batcher:
             if not due or intake.prefetches() or is_shutting_down():
                 return
             turn_seconds = max(self._turn_seconds, time.monotonic() - max(due[0][0], self._started_at), 1e-6)
-            free_slots = max(0, intake.slots() - batch_load.busy_slots())
-            keys = [key for _, key in due[free_slots + int(SOON_SECONDS / turn_seconds) :]]
+            keys = [key for _, key in due[self._free_slots() + int(SOON_SECONDS / turn_seconds) :]]
             late = {key: self._waiting.pop(key) for key in keys if self._may_give_back(self._waiting[key][0])}
             for requests in late.values():
                 batch_load.remove(requests)

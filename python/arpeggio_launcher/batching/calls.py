@@ -1,13 +1,12 @@
 """Takes one call of a batch through Celery's tracer in three parts, so that shared runs fit in between.
 
 `begin` does what the tracer does before the function, `trace` is the tracer without that and without `task_postrun`,
-and `close` sends that signal. The parts of a call share its own context variables, because calls overlap.
+and `close` sends that signal. The parts of a call share its `CallVariables`.
 """
 
 from __future__ import annotations
 
 import contextlib
-import contextvars
 import os
 import pickle
 import time
@@ -20,6 +19,7 @@ from celery.app.task import Context
 
 from ..large_values.results import record_time_limit
 from ..replacing import Wrapper
+from .call_variables import CallVariables
 
 # The entry of a call for which no shared run has returned.
 UNKNOWN = object()
@@ -32,13 +32,15 @@ class Call:
     value: Any = UNKNOWN
     traceback: Any = None
     has_begun = False
+    # Whether its first hooks have left the arguments as they were sent, and whether `before_start` has set variables.
+    has_sent_arguments = has_variables = False
     # What `before_start` has raised.
     refusal: Exception | None = None
     # What Celery's tracer has returned, once the call has ended.
     end: Any = None
     # The arguments of its `task_postrun`, until that is sent.
     postrun: dict[str, Any] | None = None
-    _variables: contextvars.Context | None = None
+    variables: CallVariables | None = None
 
     def __init__(self, task: Task, index: int, fields: dict[str, Any], embed: dict[str, Any] | None) -> None:
         self.task, self.index, self.fields, self.embed = task, index, fields, embed or {}
@@ -46,15 +48,15 @@ class Call:
         self.request = Context(fields, **self.embed, args=self.args, called_directly=False, is_eager=False)
         self.began_ns, self.log = time.time_ns(), ''
 
-    def begin(self) -> bool:
-        """Returns whether the hooks have left the arguments as they are in the message."""
-        self._variables, sent = contextvars.copy_context(), None
+    def begin(self) -> None:
+        sent, self.variables = None, CallVariables(self.task.name)
         with contextlib.suppress(pickle.PickleError, TypeError, AttributeError):
             sent = copy_of((self.args, self.kwargs))
-        self._variables.run(self._run_first_hooks)
+        self.has_begun = True
+        with as_current(self.task, self.request):
+            self.variables.run(self._run_first_hooks, self.variables)
         with contextlib.suppress(ValueError, RuntimeError):  # Arrays and tensors cannot be compared.
-            return bool(sent == (self.args, self.kwargs))
-        return False
+            self.has_sent_arguments = bool(sent == (self.args, self.kwargs))
 
     def trace(self, trace_call: Callable[..., Any]) -> None:
         traced[id(self.args)] = self
@@ -73,20 +75,19 @@ class Call:
             self._run(send_signal, trace.send_postrun, self.task, self.request, **about)
 
     def _run(self, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-        return function(*args, **kwargs) if self._variables is None else self._variables.run(function, *args, **kwargs)
+        return function(*args, **kwargs) if self.variables is None else self.variables.run(function, *args, **kwargs)
 
-    def _run_first_hooks(self) -> None:
+    def _run_first_hooks(self, variables: CallVariables) -> None:
         task, request = self.task, self.request
-        with as_current(task, request):
-            trace.send_prerun(sender=task, task_id=request.id, task=task, args=self.args, kwargs=self.kwargs)
-            try:
-                if task.track_started and not task.ignore_result:
-                    about = {'pid': os.getpid(), 'hostname': request.hostname}
-                    task.backend.store_result(request.id, about, states.STARTED, request=request)
-                task.before_start(request.id, self.args, self.kwargs)
-            except Exception as error:
-                self.refusal = error
-        self.has_begun = True
+        trace.send_prerun(sender=task, task_id=request.id, task=task, args=self.args, kwargs=self.kwargs)
+        try:
+            if task.track_started and not task.ignore_result:
+                about = {'pid': os.getpid(), 'hostname': request.hostname}
+                task.backend.store_result(request.id, about, states.STARTED, request=request)
+            if trace.task_has_custom(task, 'before_start'):
+                self.has_variables = variables.watch(lambda: task.before_start(request.id, self.args, self.kwargs))
+        except Exception as error:
+            self.refusal = error
 
 
 def has_first_hooks(task: Task) -> bool:

@@ -39,8 +39,9 @@ class MemoryWaits:
             from ..coroutines.pool import restart_limits
 
             restart_limits()
-        with suspend_gevent_limit():
-            self._ends[os.getpid() % SLOTS] = time.monotonic()
+        elif self._pool_type == 'gevent':
+            _set_gevent_limit(getattr(_gevent_limit(), 'seconds', None))
+        self._ends[os.getpid() % SLOTS] = time.monotonic()
 
     def is_waiting(self) -> bool:
         """Whether a thread of this process waits."""
@@ -84,22 +85,34 @@ def apply_with_gevent_limit(
     apply: Callable[..., Any], *args: Any, timeout: float, timeout_callback: Callable[..., Any], **kwargs: Any
 ) -> Any:
     """Runs a task under a timer that `suspend_gevent_limit` can reach. Celery still handles its expiry."""
-    gevent = sys.modules['gevent']
 
     def on_expiry(is_soft: bool, _: None) -> Any:
-        gevent.getcurrent().arpeggio_time_limit = None
-        limit.cancel()
+        _set_gevent_limit(None)
         return timeout_callback(is_soft, timeout)
 
-    with gevent.Timeout(timeout) as limit:
-        gevent.getcurrent().arpeggio_time_limit = limit
+    _set_gevent_limit(timeout)
+    try:
         return apply(*args, timeout=None, timeout_callback=on_expiry, **kwargs)
+    finally:
+        _set_gevent_limit(None)
+
+
+def _gevent_limit() -> Any:
+    gevent = sys.modules.get('gevent')
+    return getattr(gevent.getcurrent(), 'arpeggio_time_limit', None) if gevent else None
+
+
+def _set_gevent_limit(seconds: float | None) -> None:
+    """It takes a new timer, because one that is started again only continues."""
+    gevent, limit = sys.modules['gevent'], _gevent_limit()
+    if limit is not None:
+        limit.close()
+    gevent.getcurrent().arpeggio_time_limit = gevent.Timeout.start_new(seconds) if seconds else None
 
 
 @contextlib.contextmanager
 def suspend_gevent_limit() -> Iterator[None]:
-    gevent = sys.modules.get('gevent')
-    limit = getattr(gevent.getcurrent(), 'arpeggio_time_limit', None) if gevent else None
+    limit = _gevent_limit()
     if limit is not None:
         limit.cancel()
     try:

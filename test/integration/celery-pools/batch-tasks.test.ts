@@ -34,6 +34,9 @@ from batch_tasks import *
 def outcomes(*results):
     values = [each.get(timeout=60, propagate=False) for each in results]
     print(json.dumps([type(each).__name__ if isinstance(each, Exception) else each for each in values]))
+def run_quick_batch():  # Only after that does the worker fetch calls while a batch runs.
+    for each in list(map(by_four.delay, range(4))): each.get(timeout=60)
+    notes.delete('batches')
 def until_batches(count):
     while notes.llen('batches') < count: time.sleep(0.02)
 `;
@@ -180,6 +183,7 @@ outcomes(*sent)`;
     // With gevent, the connection for remote control is not that of the tasks.
     test.runIf(!['solo', 'gevent'].includes(pool))('after a lost connection, every call runs once', async () => {
       await python(`
+run_quick_batch()
 for at, each in enumerate(('wait', 1, 2, 3, 4, 5)): by_four.apply_async([each], task_id=f'c{at}')
 until_batches(1)`);
       await expect.poll(() => pod.output(), patiently).toContain('by_four[c5] received');
@@ -209,6 +213,7 @@ until_batches(2)`);
     test('a stopping pod finishes its batch, and requeues the calls that wait', async () => {
       const stored = () => python(`print(sum(app.AsyncResult(f'd{at}').successful() for at in range(6)))`);
       await python(`
+run_quick_batch()
 for at, each in enumerate(('wait', 1, 2, 3, 4, 5)): by_four.apply_async([each], task_id=f'd{at}')
 until_batches(1)`);
       if (pool !== 'solo') await expect.poll(() => pod.output(), patiently).toContain('by_four[d5] received');

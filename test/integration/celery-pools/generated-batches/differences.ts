@@ -1,6 +1,6 @@
 // Compares how each call of a generated app has ended in a pool and on a plain Celery worker. A pool may run the
-// function again, a shared run has its own `task_prerun` and `task_postrun`, and it belongs to no caller. Nothing else
-// may differ.
+// function again, a shared run has its own `task_prerun` and `task_postrun`, and it belongs to no caller. Apart from
+// the exceptions that are named below, nothing else may differ.
 import type { App, Call } from './random-app.ts';
 import type { Note, Observed, RunNote } from './run-apps.ts';
 
@@ -37,7 +37,7 @@ function historyOf(app: App, call: Call, observed: Observed, ledger: readonly No
   const history = {
     // The result of STARTED names the process.
     outcome: `${status} ${status === 'STARTED' ? '' : textOf(result)}`,
-    hooks: hooksOf(call, ledger).join(', '),
+    hooks: withoutInterruptedAttempt(app, hooksOf(call, ledger)).join(', '),
     errbacks: detailsOf('errback').join(', '),
     messages: messagesOf(call, observed).join(', '),
     children: textOf(children.map(([[id]]) => id).filter((id) => id.includes('/') && id !== `${call.id}/sent`)),
@@ -78,6 +78,24 @@ function hooksOf(call: Call, ledger: readonly Note[]): readonly string[] {
   // At a hard limit, billiard sends SIGKILL 0.1 s after SIGTERM, so `task_postrun` may or may not fire.
   const racing = call.does === 'hangs' ? texts.indexOf('0:task_postrun(null,null)') : -1;
   return texts.filter((text, at) => at !== racing && !(text.endsWith(':function') && text === texts[at - 1]));
+}
+
+/**
+ * First hooks whose effect was in an interrupted job must run again, as for a new attempt. Otherwise the result would
+ * be wrong. Only an app whose calls can interrupt a job gets this exception.
+ */
+function withoutInterruptedAttempt(app: App, hooks: readonly string[]): readonly string[] {
+  const hasEffect = app.hooks.includes('before_start') && app.habits.some((habit) => habit.startsWith('beforeStart'));
+  const isInterrupted = app.calls.some(({ does }) => /^exits|isKilled|hangs|catches|isTerminated/.test(does));
+  if (!hasEffect || !(isInterrupted || app.seconds.sharedRun)) return hooks;
+  const attemptOf = (text: string): string => text.split(':')[0]!;
+  const lastStart = (text: string): number =>
+    hooks.findLastIndex((each) => each.startsWith(`${attemptOf(text)}:before_start`));
+  return hooks.filter(
+    (text, at) =>
+      !/^\d+:(task_prerun|before_start|function)/.test(text) ||
+      at >= lastStart(text) - (hooks[lastStart(text) - 1]?.includes(':task_prerun') ? 1 : 0),
+  );
 }
 
 /** A task that the function sends may be repeated, and may have no parent. It never has another call as its parent. */

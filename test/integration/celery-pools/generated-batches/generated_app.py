@@ -236,7 +236,8 @@ def before_start(self, call, args, kwargs):
     spec, item = SPECS[self.name], args[0] if args else kwargs['items']
     note_hook(self, 'before_start', call, self.request.id, item['id'])
     time.sleep(spec['seconds'].get('before_start', 0))
-    session.tenant_of_hook = tenant_of(self.request)
+    if 'beforeStartSetsTenant' in spec['habits']:
+        session.tenant_of_hook = tenant_of(self.request)
     if 'beforeStartChangesItem' in spec['habits']:
         item['isChecked'] = True
     if item['does'] == 'isRefused':
