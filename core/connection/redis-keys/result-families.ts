@@ -35,10 +35,10 @@ export const resultFamilies: readonly KeyFamily[] = [
     lingerSeconds: 7 * days,
   },
   {
-    keys: ['arp:undecided:<id>'],
-    holds: 'That a call runs alone, because its batch has ended without an outcome for it',
+    keys: ['arp:batched:<id>'],
+    holds: 'That a batched call which may return to its queue is due, or runs alone',
     owner: 'a task',
-    lifetime: 'until the call starts, and at most 1 day',
+    lifetime: '10 minutes, or for a call that runs alone until it starts and at most 1 day',
     cap: 'none',
     lingerSeconds: days,
   },

@@ -46,7 +46,7 @@ class AttemptObserver:
         attempt.event = {**attempt.event, 'batch': batch}
 
     def on_split(self, request: Request) -> None:
-        """Call this for further runs, before the end. The event is replaced, because another thread may be encoding it."""
+        """Call this for each further run. The event is replaced, because another thread may be encoding it."""
         attempt = state_of(request).attempt
         batch = attempt.event.get('batch') if attempt else None
         if attempt and batch:

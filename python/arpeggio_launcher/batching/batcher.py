@@ -17,7 +17,6 @@ from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 from celery.worker.worker import WorkController
 
-from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.batch_load import SOON_SECONDS, batch_load
 from ..consuming.call_state import state_of
 from ..consuming.intake import is_shutting_down
@@ -25,6 +24,7 @@ from ..consuming.running_tasks import snapshot_of, unsettled_requests
 from ..endings.ending import Ending
 from ..user_app.batched_tasks import is_batch_task
 from .batch_keys import batch_key_of
+from .call_marks import ALONE, ALONE_AFTER_HOOKS, DUE, CallMarks
 from .outcomes import info_of
 from .running_batch import RunningBatch
 
@@ -35,9 +35,6 @@ if TYPE_CHECKING:
 FILL_SECONDS = 0.05
 MIN_POLL_SECONDS, MAX_POLL_SECONDS = 0.001, 0.1
 UNDECIDED = 'its batch has ended without an outcome for it'
-# Tells any worker that a call runs alone, and whether its first hooks have run. The id and its `retries` follow.
-UNDECIDED_KEY = 'arp:undecided:'
-UNDECIDED_SECONDS = 86_400
 
 
 class Batcher:
@@ -47,6 +44,9 @@ class Batcher:
         self._parts = parts
         self._worker: WorkController = None
         self._waiting: dict[Hashable, list[Request]] = {}
+        self._marks = CallMarks(parts.in_flight)
+        # The waiting calls whose marks are not read yet.
+        self._arrived: list[Request] = []
         self._running: set[RunningBatch] = set()
         # By task, the size of a batch that has timed out, and those of its calls that are to run alone here.
         self._trials: dict[str, tuple[int, list[Request]]] = {}
@@ -71,6 +71,7 @@ class Batcher:
         self._worker = worker
         self._parts.intake.expect_batches(request)
         state_of(request).waits_since = time.monotonic()
+        self._arrived.append(request)
         self._enqueue(request, state_of(request).batch_key)
 
     def _enqueue(self, request: Request, key: Hashable) -> None:
@@ -86,7 +87,8 @@ class Batcher:
         """Celery calls this with a free slot, and frees it again for TaskRevokedError."""
         self._awaits_slot = False
         self._check_after(0)
-        requests = self._without_undecided([each for each in self._take() if not each.revoked()])
+        self._apply_marks()
+        requests = [each for each in self._take() if not each.revoked()]
         if not requests:
             raise TaskRevokedError()
         parts, first, now, batch = self._parts, requests[0], time.monotonic(), None
@@ -95,6 +97,8 @@ class Batcher:
                 batch = RunningBatch(requests, self._on_end)
         while not batch and len(requests) > 1:  # The disk is full.
             self._enqueue(requests[-1], key=requests.pop())
+        if state_of(first).is_undecided:
+            self._marks.delete(first)
         for request in () if state_of(first).is_undecided else requests:
             seconds = now - state_of(request).waits_since
             parts.attempts.on_batch(request, len(requests), seconds, batch_load.reduced.get(first.task.name))
@@ -130,6 +134,7 @@ class Batcher:
             self._worker.consumer.timer.call_after(MAX_POLL_SECONDS, self._tick)
         for batch in list(self._running):
             batch.collect()
+        self._apply_marks()
         self._judge_trials()
         self._give_back_late()
 
@@ -210,7 +215,9 @@ class Batcher:
                 batch_load.remove(requests)
         if late:
             batch_load.is_quick = False
-            kept = intake.give_back([each for requests in late.values() for each in requests])
+            returned = [each for requests in late.values() for each in requests]
+            self._marks.write([(x, DUE) for x in returned if x.task.batch_wait and not state_of(x).is_undecided])
+            kept = intake.give_back(returned)
             for key, request in ((key, each) for key, requests in late.items() for each in requests):
                 if request in kept:
                     self._enqueue(request, key)
@@ -233,10 +240,7 @@ class Batcher:
         if not undecided:
             return
         self._started_at = self._ended_at  # The batch's time says nothing about that of its calls.
-        with contextlib.suppress(*REDIS_ERRORS), self._parts.in_flight.client.pipeline(transaction=False) as pipe:
-            for request, has_run_hooks in undecided:
-                pipe.set(self._key_of(request), int(has_run_hooks), ex=UNDECIDED_SECONDS)
-            pipe.execute()
+        self._marks.write([(each, ALONE_AFTER_HOOKS if has_run_hooks else ALONE) for each, has_run_hooks in undecided])
         for request, has_run_hooks in undecided:
             self._run_alone(request, has_run_hooks)
 
@@ -253,21 +257,26 @@ class Batcher:
         state_of(request).begin_again_alone(has_run_hooks=has_run_hooks)
         self._enqueue(request, key=request)
 
-    def _without_undecided(self, requests: list[Request]) -> list[Request]:
-        """Calls that another worker has left undecided would otherwise form the same batch again."""
-        client, marks = self._parts.in_flight.client, []
-        with contextlib.suppress(*REDIS_ERRORS):
-            if requests and state_of(requests[0]).is_undecided:
-                client.delete(self._key_of(requests[0]))
-            elif requests:
-                marks = client.mget(list(map(self._key_of, requests)))
-        if not any(marks):
-            return requests
-        for request, mark in zip(requests, marks):
-            if mark:
-                state_of(request).begin_again_alone(has_run_hooks=mark == b'1')
+    def _apply_marks(self) -> None:
+        """One read serves all calls that have arrived since the last."""
+        arrived, self._arrived = self._arrived, []
+        for request, mark in self._marks.read(arrived):
+            call = state_of(request)
+            with self._lock:
+                others = self._waiting.get(call.batch_key, [])
+                if request not in others:
+                    continue
+                if mark == DUE:
+                    call.waits_since -= request.task.batch_wait
+                    others.sort(key=lambda each: state_of(each).waits_since)
+                    self._check_after(0)
+                    continue
+                others.remove(request)
+                if not others:
+                    del self._waiting[call.batch_key]
+                batch_load.remove([request])
+                call.begin_again_alone(has_run_hooks=mark == ALONE_AFTER_HOOKS)
                 self._enqueue(request, key=request)
-        return [request for request, mark in zip(requests, marks) if not mark]
 
     def _judge_trials(self) -> None:
         """If the calls of a batch that has timed out succeed alone, the batch was too large."""
@@ -278,6 +287,3 @@ class Batcher:
                 ends = {each.event['attempt'] for each in attempts if each}
                 if ends and ends <= {'Returned', 'Unstored'}:
                     batch_load.resize(requests[0].task, size // 2)
-
-    def _key_of(self, request: Request) -> str:
-        return f'{self._parts.in_flight.prefix}{UNDECIDED_KEY}{request.id}.{request.request_dict.get("retries") or 0}'

@@ -35,7 +35,7 @@ class Halves(Generic[Item]):
 
     def __init__(self, items: list[Item], *, is_bounded: bool) -> None:
         self._parts = [items]
-        self._splits_left = max(len(items) // 4, (len(items) - 1).bit_length()) if is_bounded else len(items)
+        self._splits_left = max(len(items) // 4, len(items).bit_length()) if is_bounded else len(items)
 
     def __iter__(self) -> Iterator[list[Item]]:
         while self._parts:

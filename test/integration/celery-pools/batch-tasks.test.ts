@@ -155,11 +155,11 @@ outcomes(first, *others)`);
       'calls that share no batch return to the queue while the slot is busy',
       async () => {
         await python(`
-sent = group(at_once.s(each).set(headers={'tenant': each}, task_id=f'tenant-{each}', queue='held') for each in ('wait', 1, 2, 3))()`);
+sent = group(soon.s(each).set(headers={'tenant': each}, task_id=f'tenant-{each}', queue='held') for each in ('wait', 1, 2, 3))()`);
         const keys = brokerKeysOf(connection);
         const burst = (await keys.lrange('held', 0, -1)).map((text) => text.replaceAll('"held"', '"celery"'));
         await keys.lpush('celery', ...burst.toReversed());
-        await expect.poll(() => pod.output(), patiently).toContain('at_once[tenant-3] received');
+        await expect.poll(() => pod.output(), patiently).toContain('soon[tenant-3] received');
         await expect.poll(() => keys.llen('celery'), patiently).toBe(3);
         await resultsOf(connection).client.set('open', 1);
         expect(await python(`outcomes(*(app.AsyncResult(f'tenant-{at}') for at in (1, 2, 3)))`)).toEqual([2, 4, 6]);
