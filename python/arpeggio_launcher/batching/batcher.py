@@ -7,6 +7,7 @@ Each call stays a request of its own, which `running_batch.py` concludes. A batc
 from __future__ import annotations
 
 import contextlib
+import math
 import threading
 import time
 from typing import TYPE_CHECKING, Any, Callable, Hashable
@@ -48,8 +49,9 @@ class Batcher:
         # The waiting calls whose marks are not read yet.
         self._arrived: list[Request] = []
         self._running: set[RunningBatch] = set()
-        # By task, the size of a batch that has timed out, and those of its calls that are to run alone here.
-        self._trials: dict[str, tuple[int, list[Request]]] = {}
+        # By task, the size of a batch that has timed out. And the undecided calls that have started since.
+        self._timed_out: dict[str, int] = {}
+        self._alone: list[Request] = []
         self._awaits_slot = self._is_ticking = False
         # By the monotonic clock, when `_start_due` runs next.
         self._check_at = float('inf')
@@ -99,6 +101,7 @@ class Batcher:
             self._enqueue(requests[-1], key=requests.pop())
         if state_of(first).is_undecided:
             self._marks.delete(first)
+            self._alone += [first] if first.task.name in self._timed_out else []
         for request in () if state_of(first).is_undecided else requests:
             seconds = now - state_of(request).waits_since
             parts.attempts.on_batch(request, len(requests), seconds, batch_load.reduced.get(first.task.name))
@@ -114,7 +117,7 @@ class Batcher:
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         """The messages return to their queues when the connection ends, and Celery drops its timers and queued jobs."""
         with self._lock:
-            waiting, self._waiting, self._trials = self._waiting, {}, {}
+            waiting, self._waiting, self._alone = self._waiting, {}, []
             for requests in waiting.values():
                 batch_load.remove(requests)
                 for request in requests:
@@ -129,13 +132,13 @@ class Batcher:
         return closed
 
     def _tick(self) -> None:
-        self._is_ticking = bool(self._running or self._waiting or self._trials)
+        self._is_ticking = bool(self._running or self._waiting or self._alone)
         if self._is_ticking:
             self._worker.consumer.timer.call_after(MAX_POLL_SECONDS, self._tick)
         for batch in list(self._running):
             batch.collect()
         self._apply_marks()
-        self._judge_trials()
+        self._judge_time_outs()
         self._give_back_late()
 
     def _check_after(self, seconds: float) -> None:
@@ -234,8 +237,9 @@ class Batcher:
         seconds, size = self._ended_at - batch.began_at, len(batch.requests)
         batch_load.is_quick = seconds < SOON_SECONDS
         if batch.has_timed_out:
-            self._trials[task.name] = size, [request for request, _ in undecided]
-        elif not undecided and size >= batch_load.size_of(task) and seconds * 3 < (batch.limit or 0):
+            self._timed_out[task.name] = size
+        elif not undecided and size >= batch_load.size_of(task) and seconds * 3 < (batch.limit or math.inf):
+            self._timed_out.pop(task.name, None)
             batch_load.resize(task, size * 2)
         if not undecided:
             return
@@ -278,12 +282,14 @@ class Batcher:
                 call.begin_again_alone(has_run_hooks=mark == ALONE_AFTER_HOOKS)
                 self._enqueue(request, key=request)
 
-    def _judge_trials(self) -> None:
-        """If the calls of a batch that has timed out succeed alone, the batch was too large."""
-        for name, (size, requests) in list(self._trials.items()):
-            if not any(each in state.reserved_requests for each in requests):
-                del self._trials[name]
-                attempts = (state_of(each).attempt for each in requests)
-                ends = {each.event['attempt'] for each in attempts if each}
-                if ends and ends <= {'Returned', 'Unstored'}:
-                    batch_load.resize(requests[0].task, size // 2)
+    def _judge_time_outs(self) -> None:
+        """A batch that has timed out was too large if its calls succeed alone. One that fails later disproves that."""
+        if any(each in state.reserved_requests for each in self._alone):
+            return
+        ended, self._alone = self._alone, []
+        for request in ended:
+            size, attempt = self._timed_out.get(request.task.name), state_of(request).attempt
+            if size and attempt and attempt.event['attempt'] in ('Returned', 'Unstored'):
+                batch_load.resize(request.task, size // 2)
+            elif size:
+                batch_load.resize(request.task, self._timed_out.pop(request.task.name))
