@@ -28,7 +28,7 @@ def brief(error: object) -> str:
         text = str(getattr(error, 'text', None) if is_wrapped else repr(error))
         if isinstance(error, BaseException) and type(error).__module__.partition('.')[0] not in KNOWN_PACKAGES:
             name, message = type(error).__name__, message_of(error)
-            has_message = message in text or any(isinstance(each, str) for each in error.args)
+            has_message = message in text or any(isinstance(each, (str, BaseException)) for each in error.args)
             text = text if text.startswith(f'{name}(') and has_message else f'{name}({message!r})'
         return text[:MAX_ERROR_CHARACTERS]
     except Exception:
