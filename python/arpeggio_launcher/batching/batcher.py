@@ -94,7 +94,9 @@ class Batcher:
         if not requests:
             raise TaskRevokedError()
         parts, first, now, batch = self._parts, requests[0], time.monotonic(), None
-        if len(requests) > 1 or state_of(first).has_run_hooks:
+        # Only the time of a job lets a reduced size grow again.
+        is_timed = first.task.name in batch_load.reduced and not state_of(first).is_undecided
+        if len(requests) > 1 or state_of(first).has_run_hooks or is_timed:
             with contextlib.suppress(OSError):
                 batch = RunningBatch(requests, self._on_end)
         while not batch and len(requests) > 1:  # The disk is full.
