@@ -3676,7 +3676,7 @@ spec:
                   maximum: 1000
                   format: int64
                 prefetch:
-                  description: 'Celery''s worker_prefetch_multiplier: a Celery worker reserves up to spec.concurrency times this many tasks, including the running ones. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image.'
+                  description: 'Celery''s worker_prefetch_multiplier: a Celery worker reserves up to spec.concurrency times this many tasks, including the running ones. More than 1 is faster for tasks of milliseconds, but short tasks may then wait behind long ones. The default is the smallest value that works well with the Celery version of the image. A pool with neededSidecars or accelerator.container does not prefetch.'
                   type: integer
                   minimum: 1
                   maximum: 1000
@@ -3972,6 +3972,8 @@ spec:
                   message: 'each of neededSidecars must be the name of an entry of sidecars: add that entry, or remove the name'
                 - rule: '!has(self.sidecars) || self.sidecars.all(each, !((has(self.accelerator) && has(self.accelerator.container) && self.accelerator.container == each.name) || (has(self.neededSidecars) && each.name in self.neededSidecars)) || (has(each.ports) && each.ports.exists(port, port.protocol == ''TCP'')) || (has(each.startupProbe) && (has(each.startupProbe.httpGet) || has(each.startupProbe.tcpSocket))) || (has(each.readinessProbe) && !has(each.readinessProbe.exec)) || (has(each.livenessProbe) && !has(each.livenessProbe.exec)))'
                   message: 'the worker cannot tell whether the sidecar in accelerator.container or neededSidecars is ready: give that sidecar a readinessProbe with httpGet, tcpSocket or grpc, or a TCP port in ports'
+                - rule: '!(has(self.accelerator) && has(self.accelerator.container)) || !has(self.sidecars) || !self.sidecars.exists(each, each.name == self.accelerator.container && has(each.resources) && has(each.resources.limits) && self.accelerator.resource in each.resources.limits)'
+                  message: 'the sidecar in accelerator.container gets its devices from accelerator.count: remove them from its resources.limits'
                 - rule: '!(has(self.accelerator) && has(self.accelerator.container)) || !has(self.accelerator.perTask)'
                   message: 'accelerator.perTask divides the devices among the worker''s processes, which have none with accelerator.container: remove one of the two'
                 - rule: '!has(self.accelerator) || !has(self.accelerator.claim) || has(self.workloadRef) || (has(self.resourceClaims) && self.resourceClaims.exists(each, each.name == self.accelerator.claim))'
@@ -4093,6 +4095,28 @@ spec:
                       required:
                         - resource
                         - count
+                    sidecarAccelerator:
+                      description: The GPUs in the limits of the Deployment's other containers.
+                      type: object
+                      properties:
+                        resource:
+                          type: string
+                          maxLength: 317
+                          description: The extended resource, such as nvidia.com/gpu.
+                        count:
+                          type: integer
+                          minimum: 0
+                          maximum: 2147483647
+                          description: How many devices the sidecars of a pod get together.
+                          format: int64
+                        container:
+                          type: string
+                          maxLength: 63
+                          description: The first of these sidecars.
+                      required:
+                        - resource
+                        - count
+                        - container
                     worker:
                       description: 'Without spec.celery.app: what the last worker has reported about its command.'
                       type: object
@@ -4428,6 +4452,10 @@ spec:
                       maxLength: 64
                       format: date-time
                       description: When it failed.
+                    downSidecar:
+                      description: A sidecar that was down then, and is not one of neededSidecars.
+                      type: string
+                      maxLength: 200
                   required:
                     - failed
                     - total
@@ -4959,12 +4987,13 @@ spec:
                       format: date-time
                       description: When the measurement began. It begins again with each release.
                     unknownBecause:
-                      description: 'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.'
+                      description: 'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. Sidecar: a sidecar has the GPUs, and the worker cannot see them. NoReading: NVML is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.'
                       type: string
                       enum:
                         - Mig
                         - Shared
                         - OtherVendor
+                        - Sidecar
                         - OlderWorker
                         - NoReading
                   required:

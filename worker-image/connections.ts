@@ -10,7 +10,7 @@ import type { Consumer } from '#io/brokers/broker.ts';
 import { BrokerKeys } from '#io/brokers/broker-keys.ts';
 import { reportHealth } from '#io/brokers/ejection/pod-health.ts';
 import { FailedCalls } from '#io/brokers/failing-releases/failed-calls.ts';
-import { DeathCauses } from '#io/brokers/redis/in-flight/death-causes.ts';
+import { DeathCauses, type ServerSuspect } from '#io/brokers/redis/in-flight/death-causes.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { RedisLease } from '#io/brokers/redis/redis-lease.ts';
 import { openConsumer, type WorkerBroker } from '#io/brokers/open-consumer.ts';
@@ -52,6 +52,7 @@ export interface Connections {
   readonly writeAttemptEvents: (write: AttemptEventWrite) => Promise<void>;
   readonly clockOffsetMs: () => number;
   readonly readCause: DeathCauses['read'];
+  readonly recordServerDeath: (suspect: ServerSuspect) => Promise<string>;
   readonly ejection: EjectionPorts | undefined;
   readonly failingRelease: FailedCallPorts | undefined;
   readonly keptLogs: TaskLogStore;
@@ -107,6 +108,7 @@ export async function openConnections(config: Config, log: WorkerLog): Promise<C
     writeAttemptEvents: (write) => new AttemptEventWriter(resultsClient, resultPrefix).write(write),
     clockOffsetMs: await trackClockOffset(client, prefix),
     readCause: (incarnation) => causes.read(incarnation),
+    recordServerDeath: (suspect) => causes.recordServerDeath(podUid, suspect),
     ...poolPortsOf(config, client, consumer),
     keptLogs: new TaskLogStore(resultsClient, resultPrefix, config.namespace),
     whenLockedOut: (onLockedOut) => [client, resultsClient].forEach((each) => whenLockedOut(each, onLockedOut)),

@@ -4,6 +4,7 @@ import { releaseStopSignals, requestShutdown, stopSignal } from './stop-signal.t
 import { randomUUID } from 'node:crypto';
 import { destination, pino, type Logger } from 'pino';
 import { plainJson } from '#core/base/plain-text.ts';
+import { serversVariable, type ServerCheck } from '#core/pools/server-checks.ts';
 import { exitIfAskedForVersion, version } from '#io/process/version.ts';
 import { systemClock } from '#io/system-clock.ts';
 import { openTraces } from '#io/telemetry/open-traces.ts';
@@ -21,6 +22,7 @@ import { LoadTracker } from './lease/load-tracker.ts';
 import { openLogs } from './logs/open-logs.ts';
 import { openRunners, type Runners, type RunnerFailure } from './open-runners.ts';
 import { finishRunningTasks, MIN_RESTART_DRAIN_MS, restartAtExit } from './restart-in-place.ts';
+import { ServerWatch } from './servers/server-watch.ts';
 import { TaskCounters } from './runtime/reporting/task-counters.ts';
 import { TasksUnusable } from './runtime/runners/thread-loading.ts';
 import { Cgroup } from './runtime/cgroup.ts';
@@ -53,7 +55,9 @@ async function run(config: Config, log: Logger): Promise<number> {
     exitBeforeConnected(log, signal);
   });
   const internalError = firstInternalError(log, () => isConnected);
-  const health = openHealth(config.healthPort, () => state.lease?.isOnline === true && !state.loaded?.threads.isDown);
+  const servers = watchServers(log);
+  const isReady = (): boolean => state.lease?.isOnline === true && !state.loaded?.threads.isDown && !servers?.down;
+  const health = openHealth(config.healthPort, isReady);
   const runnerFailed = Promise.withResolvers<RunnerFailure>();
   const connected = Promise.withResolvers<Connections>();
   const logCapture = openLogs(config, log, async (logs) => (await connected.promise).keptLogs.write(logs));
@@ -65,7 +69,8 @@ async function run(config: Config, log: Logger): Promise<number> {
   connected.resolve(connections);
   const about = traceAttributesOf(config);
   const tracing = await openTraces('arpeggio-worker', { ratio: config.traceRatio, about, log });
-  const { worker, lease } = openWorker(config, { runners, connections, log, tracing, logs: logCapture?.logs, gpus });
+  const logs = logCapture?.logs;
+  const { worker, lease } = openWorker(config, { runners, connections, log, tracing, logs, gpus, servers });
   loads.reportTo((report) => lease.reportStartup(report));
   // The first task may be the one that killed the last process, and may do so again at once.
   await Promise.all([lease.begun(), logCapture?.logs.flush()]);
@@ -85,6 +90,11 @@ async function run(config: Config, log: Logger): Promise<number> {
   const { restart } = runners;
   if (reason === 'UncaughtError' && restart !== undefined && !stopped.signal.aborted) restartAtExit(restart);
   return ['SIGTERM', 'SIGINT', 'UncaughtError'].includes(reason) ? 0 : 1;
+}
+
+function watchServers(log: Logger): ServerWatch | undefined {
+  const checks = process.env[serversVariable];
+  return checks === undefined ? undefined : new ServerWatch(JSON.parse(checks) as ServerCheck[], log);
 }
 
 interface DrainParts extends Pick<WorkerParts, 'runners' | 'connections' | 'log'> {
@@ -157,12 +167,13 @@ interface WorkerParts {
   readonly tracing: OtlpTraces | undefined;
   readonly logs: WorkerPorts['logs'];
   readonly gpus: GpuMonitor | undefined;
+  readonly servers: ServerWatch | undefined;
 }
 
 /** Wires the parts of the worker together, and starts its lease. */
 function openWorker(
   config: Config,
-  { runners, connections, log, tracing, logs, gpus }: WorkerParts,
+  { runners, connections, log, tracing, logs, gpus, servers }: WorkerParts,
 ): { worker: TaskWorker; lease: LeaseManager } {
   const { connection, queues, concurrency, pool, podName, trackStarted, namespace, podUid } = config;
   const { consumer, logicalClock } = connections;
@@ -173,7 +184,7 @@ function openWorker(
   const leaseData = { incarnation: consumer.incarnation, pool, slots: concurrency, queues, heart, gpu: gpus?.report };
   const { broker: address, results, amqp, ca, keyPrefix: prefix } = connection;
   const server = { address, results, amqp, ca, prefix, connectionFolder: config.connectionFolder };
-  const lease = new LeaseManager({ ...server, ...leaseData }, log, {
+  const lease = new LeaseManager({ ...server, ...leaseData, downServer: servers?.down }, log, {
     mayBlock: () => runners.inline.isBusy,
     onLost: (tags) => void handleMissingTags(tags),
     onEnd: (why) =>
@@ -182,7 +193,7 @@ function openWorker(
   const localPorts = { lease, heart: lease, tally, log, onShutDown: requestShutdown, newId: randomUUID, tracing, logs };
   const cgroup = new Cgroup();
   const worker = new TaskWorker(
-    { ...connections, ...runners, ...systemClock, ...localPorts, gpus, readMemory: () => cgroup.memory() },
+    { ...connections, ...runners, ...systemClock, ...localPorts, gpus, servers, readMemory: () => cgroup.memory() },
     { queues, concurrency, hostname: identity.hostname, trackStarted, facts, pod: { namespace, podUid } },
   );
   const handleMissingTags = async (tags: readonly string[]): Promise<void> => {
@@ -194,6 +205,7 @@ function openWorker(
     lease.reportGpu(report);
     if (report.hasStopped) void worker.stopClaiming();
   });
+  servers?.onChange(() => lease.reportServer(servers.down));
   return { worker, lease };
 }
 

@@ -32,7 +32,7 @@ export function joinDeathCauses(causes: readonly DeathCause[]): DeathCause {
 export const deathErrorTypes: ReadonlySet<string> = new Set(['WorkerLost', 'WorkerLostError', 'PoisonMessage']);
 
 const causePattern =
-  /out of memory \((?:limit [\w.]+|no limit is set)\)|signal \d+ \(SIG\w+\)(?:, exit code 137, probably for lack of memory)?|exit ?code \d+|its pod was (?:deleted|evicted|preempted)|(?:spot )?node [\w.-]+ (?:shut down|was lost)/;
+  /out of memory \((?:limit [\w.]+|no limit is set)\)|signal \d+ \(SIG\w+\)(?:, exit code 137, probably for lack of memory)?|exit ?code \d+|server [\w-]+ went down|its pod was (?:deleted|evicted|preempted)|(?:spot )?node [\w.-]+ (?:shut down|was lost)/;
 
 /** The first cause in the message of such an error, in short form. It never contains user data. */
 export function findDeathCause(message: string): DeathCause | undefined {

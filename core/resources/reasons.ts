@@ -248,6 +248,9 @@ export const workerPoolReadyReasons = {
   GpuLost:
     'With accelerator.check: Require, a running pod has lost a GPU. It finishes its tasks, takes no more, and counts ' +
     'as no capacity. The status is True while another pod works.',
+  ServerDown:
+    'A sidecar of neededSidecars or accelerator.container was ready, and is no longer. Its pod takes no tasks until ' +
+    'it is ready again. The status is True while another pod works.',
   LauncherNotAttached:
     "Without spec.celery.app, the container's command must start one Celery worker that the launcher can attach " +
     'to, and it does not. The message has the remedy.',

@@ -3,6 +3,7 @@
 import type { StoredEjection } from '#core/tasks/attempts/ejection.ts';
 import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
 import type { GpuReport } from '#core/pools/gpu-report.ts';
+import type { DownServer } from '#core/pools/server-checks.ts';
 import type { WorkReport } from '#core/pools/scaling/task-time.ts';
 import type { QueueOutage } from '#core/reports/why/queues/unavailable-queue.ts';
 import type { KeyQueuesReading } from './keyed-queues/key-queues.ts';
@@ -62,6 +63,8 @@ export interface WorkerLease extends StartupReport {
   readonly replaced?: ReplacementReport;
   /** Absent if the worker leaves GPUs alone. */
   readonly gpu?: GpuReport;
+  /** Set while the worker takes no tasks because a server of its pod is not ready. */
+  readonly downServer?: DownServer;
 }
 
 /** The per-key queues of a queue with `perKey` or `unique`, as of their last maintenance. */

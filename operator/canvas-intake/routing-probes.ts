@@ -1,6 +1,7 @@
 // Before a canvas that a client sent can start, the operator must learn from a Celery worker how the app routes its
 // tasks. If no worker has answered, the operator starts a pod just to ask it. This module chooses the pool for that
 // pod, and decides when to stop waiting for the answer.
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import type { StuckPool } from '../conditions/pool-stuck.ts';
@@ -79,7 +80,7 @@ function keyOf({ pool, app }: UnreportedPool): string {
 
 function costOf({ pool, hasReadyPod, stuck }: UnreportedPool): number {
   if (hasReadyPod) return 0;
-  return (pool.spec.accelerator === undefined ? 1 : 2) + (stuck?.condition === 'PodsSchedulable' ? 2 : 0);
+  return (acceleratorOf(pool) === undefined ? 1 : 2) + (stuck?.condition === 'PodsSchedulable' ? 2 : 0);
 }
 
 /** An unschedulable pod is no obstacle, because a cluster autoscaler may be adding a node. */

@@ -61,6 +61,7 @@ export function withoutGpusUsable(conditions: readonly Condition[] = []): readon
 }
 
 function whyUnverified({ reports, unknownBecause }: GpuFacts): string {
+  if (unknownBecause === 'Sidecar') return 'a sidecar has the GPUs, and the worker cannot check them';
   if (unknownBecause === 'OtherVendor') return 'workers check only NVIDIA GPUs';
   return reports.includes(undefined)
     ? 'a worker has reported no check of its GPUs'

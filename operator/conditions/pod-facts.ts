@@ -16,6 +16,8 @@ export interface PodFacts {
   readonly gate?: string;
   /** The first sidecar or init container that fails to start, and Kubernetes' message about it. */
   readonly failingContainer?: { readonly name: string; readonly said: string };
+  /** Describes the server that its worker waits for. `isStarting`: the server has not been ready for that worker yet. */
+  readonly downServer?: CauseReport & { readonly isStarting: boolean; readonly hasExited: boolean };
   readonly isReady: boolean;
   /** Whether it runs its container's own command. */
   readonly isAttached?: boolean;
@@ -35,7 +37,7 @@ export interface PodFacts {
   readonly readySinceMs?: number;
   /** How long the container has been running without its worker reporting to the broker. */
   readonly silentForMs?: number;
-  /** Set if Kubernetes reports the pod as ready although its worker has not come online. */
+  /** Set if Kubernetes reports the pod as ready although its worker has not come online, or its server is down. */
   readonly seemsReady?: boolean;
   /** When the pod started, or when its worker last stopped being ready. */
   readonly unreadySinceMs?: number;

@@ -81,12 +81,24 @@ function judgeWorkers({
   unresponsive = cutOff,
   refusedWrite,
   lostGpu,
+  pods,
 }: PoolReadyFacts): Verdict | undefined {
   if (replicas === 0 && cutOff === undefined) return undefined;
   const status = readyReplicas > 0 || replicas === 0 ? 'True' : 'False';
   if (unresponsive !== undefined) return verdict(status, 'WorkerUnresponsive', unresponsive);
   if (lostGpu !== undefined) return verdict(status, 'GpuLost', lostGpu);
-  return refusedWrite === undefined ? undefined : verdict(status, 'WorkerWriteRefused', refusedWrite);
+  return refusedWrite === undefined ? judgeServers(pods, status) : verdict(status, 'WorkerWriteRefused', refusedWrite);
+}
+
+function judgeServers(pods: readonly PodFacts[], status: Verdict['status']): Verdict | undefined {
+  const down = findDownServer(pods);
+  return down && verdict(status, 'ServerDown', down);
+}
+
+/** Describes a server that has been ready before. */
+export function findDownServer(pods: readonly PodFacts[]): CauseReport | undefined {
+  const { message, causes } = { ...pods.find(({ downServer }) => downServer?.isStarting === false)?.downServer };
+  return message === undefined ? undefined : { message, causes };
 }
 
 function judgeQueues({ readyReplicas, queueOutage }: PoolReadyFacts): Verdict | undefined {

@@ -7,7 +7,7 @@ import type { Verdict } from './condition-list.ts';
 import type { PodFacts } from './pod-facts.ts';
 import { judgePodsSchedulable } from './pods-schedulable.ts';
 import type { PoolProblem, PoolReadyFacts } from './pool-ready-facts.ts';
-import { findPoolProblem } from './pool-ready.ts';
+import { findDownServer, findPoolProblem } from './pool-ready.ts';
 import { restartingUntilMs } from './restarting-workers.ts';
 
 /** Why a pool cannot run the pods that it requests. */
@@ -94,6 +94,8 @@ function findStuckCause(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, '
   if (facts.unresponsive !== undefined)
     return { condition: 'Ready', reason: 'WorkerUnresponsive', ...facts.unresponsive };
   if (facts.lostGpu !== undefined) return { condition: 'Ready', reason: 'GpuLost', ...facts.lostGpu };
+  const downServer = findDownServer(facts.pods);
+  if (downServer !== undefined) return { condition: 'Ready', reason: 'ServerDown', ...downServer };
   if (facts.rejection !== undefined) {
     const { message, causes } = facts.rejection;
     return { condition: 'Ready', reason: 'Progressing', message, causes };
@@ -105,6 +107,10 @@ function findStuckCause(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, '
     const { reason, message, causes } = judgePodsSchedulable(facts.pods);
     return { condition: 'PodsSchedulable', reason, message, causes };
   }
+  return findLatePod(facts, nowMs);
+}
+
+function findLatePod(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, 'running'> | undefined {
   const [late] = facts.pods
     .filter(({ isReady, isUnscheduled }) => !isReady && !isUnscheduled)
     .map((pod) => ({ ...pod, forMs: nowMs - (startingSinceMs(pod) ?? nowMs) }))
@@ -116,7 +122,12 @@ function findStuckCause(facts: PoolReadyFacts, nowMs: number): Omit<StuckPool, '
   const since = formatDuration(isStarting ? slowStartAfterMs : hungAfterMs);
   const message = `pod ${late.name} has not been ready for ${since}: see kubectl describe pod -n ${facts.namespace} ${late.name}`;
   if (isStarting) return { condition: 'Ready', reason: 'Progressing', message, isStarting };
-  return { condition: 'Ready', reason: 'Progressing', message: message + adviceForStartScript(late) };
+  return {
+    condition: 'Ready',
+    reason: 'Progressing',
+    message: message + adviceForStartScript(late),
+    ...(late.downServer && { message: late.downServer.message, causes: late.downServer.causes }),
+  };
 }
 
 /** A supervisor restarts a worker that fails without the launcher. From outside, that looks like a slow script. */

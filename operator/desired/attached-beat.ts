@@ -1,6 +1,5 @@
 // Adapts the beat pod of an attached WorkerPool. It runs the followed container's own command, of which the launcher
 // keeps the worker idle (`python/arpeggio_launcher/attach/attached_beat.py`).
-import { splitDevices } from '#core/celery/pod-rules.ts';
 import { beatLabel, poolLabel, selectorOfBeat } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import type { DesiredDeployment } from './deployment.ts';
@@ -31,7 +30,7 @@ export function withAttachedBeat(
   { selectors, isStandby }: AttachedBeatInputs,
 ): DesiredDeployment {
   const { name } = pool.metadata;
-  const { containers, initContainers = [], ...pod } = spec.template.spec as PodSpec;
+  const { containers, ...pod } = spec.template.spec as PodSpec;
   const env = [
     { name: 'ARPEGGIO_BEAT', value: beatStateNameOf(pool.spec) },
     ...(isStandby ? [{ name: 'ARPEGGIO_BEAT_STANDBY', value: '1' }] : []),
@@ -41,7 +40,6 @@ export function withAttachedBeat(
   const beatPod = {
     ...pod,
     ...(hasClaim && { affinity: { ...pod.affinity, podAffinity: nearPodsOf(name) } }),
-    initContainers: initContainers.filter(({ resources }) => splitDevices(resources).accelerator === undefined),
     containers: containers.map((each) => ({ livenessProbe, ...each, env: [...(each.env ?? []), ...env] })),
   };
   return { metadata, spec: { ...spec, template: { metadata: { ...spec.template.metadata, labels }, spec: beatPod } } };

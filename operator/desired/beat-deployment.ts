@@ -1,4 +1,6 @@
 // Builds the desired Deployment for the Celery beat of a WorkerPool, derived from that of its workers.
+import { splitDevices } from '#core/celery/pod-rules.ts';
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import { defined } from '#core/base/defined.ts';
 import { beatNameOf, labelsOfBeat, selectorOfBeat } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
@@ -19,7 +21,7 @@ export function buildBeatDeployment(pool: WorkerPool, inputs: DeploymentInputs):
   const { name } = pool.metadata;
   // Beat reads no large values.
   const { metadata, spec } = buildDeployment(
-    { ...pool, spec: beatSpecOf(pool.spec) },
+    { ...pool, spec: beatSpecOf(pool), status: {} },
     { ...inputs, valuesClaim: undefined },
   );
   const labels = { ...pool.spec.podLabels, ...labelsOfBeat(name) };
@@ -47,8 +49,17 @@ export function buildBeatDeployment(pool: WorkerPool, inputs: DeploymentInputs):
  * The pool's spec, adapted for beat. It omits everything that leads to nodes with devices, because beat would keep such
  * a node from being scaled down.
  */
-function beatSpecOf(spec: WorkerPoolSpec): WorkerPoolSpec {
-  const { accelerator, resourceClaims, nodeSelector, tolerations, affinity, runtimeClassName, ...others } = spec;
+function beatSpecOf(pool: WorkerPool): WorkerPoolSpec {
+  const { spec } = pool;
+  const {
+    accelerator: _devices,
+    resourceClaims,
+    nodeSelector,
+    tolerations,
+    affinity,
+    runtimeClassName,
+    ...others
+  } = spec;
   // The probes and the ports are meant for a worker. Its liveness probe would kill the beat repeatedly.
   const {
     topologySpreadConstraints: _spread,
@@ -59,15 +70,21 @@ function beatSpecOf(spec: WorkerPoolSpec): WorkerPoolSpec {
   } = others;
   const { scheduler: _scheduler, ...own } = spec.celery?.beat ?? {};
   const limits = spec.resources?.limits ?? {};
-  const hasDevices = (accelerator ?? resourceClaims ?? Object.keys(limits).find(isExtendedResource)) !== undefined;
+  const hasDevices =
+    (acceleratorOf(pool) ?? resourceClaims ?? Object.keys(limits).find(isExtendedResource)) !== undefined;
   const { nodeAffinity } = affinity ?? {};
   const placement = { nodeSelector, tolerations, runtimeClassName, affinity: nodeAffinity && { nodeAffinity } };
   return {
     ...common,
+    ...defined({ sidecars: withoutGpus(spec.sidecars) }),
     ...(hasDevices ? {} : defined(placement)),
     resources: { requests: defaultRequests, limits: defined({ cpu: limits['cpu'], memory: limits['memory'] }) },
     ...own,
   };
+}
+
+function withoutGpus(sidecars: WorkerPoolSpec['sidecars']): WorkerPoolSpec['sidecars'] {
+  return sidecars?.filter(({ resources }) => splitDevices(resources).accelerator === undefined);
 }
 
 function isExtendedResource(resource: string): boolean {

@@ -11,6 +11,8 @@ import type {
 import { apiVersion } from '#core/resources/api-group.ts';
 import { defined } from '#core/base/defined.ts';
 import { parseDurationMs } from '#core/base/duration.ts';
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
+import { serverNamesOf } from '#core/resources/worker-pool/servers.ts';
 import { labelsOfPool, selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { kueueQueueLabel } from '../observed/kueue.ts';
@@ -100,8 +102,11 @@ function labelsOf({ metadata, spec }: WorkerPool): Record<string, string> {
  * A new pod that waits for the device of an old pod, or for its quota in Kueue, would wait forever. In those cases old
  * pods are removed first.
  */
-export function removesOldPodsFirst({ spec }: WorkerPool, isUnderKueue: boolean): boolean {
-  return isUnderKueue || (spec.accelerator ?? spec.resourceClaims ?? spec.podLabels?.[kueueQueueLabel]) !== undefined;
+export function removesOldPodsFirst(pool: WorkerPool, isUnderKueue: boolean): boolean {
+  const { spec } = pool;
+  return (
+    isUnderKueue || (acceleratorOf(pool) ?? spec.resourceClaims ?? spec.podLabels?.[kueueQueueLabel]) !== undefined
+  );
 }
 
 function rollingUpdateOf(
@@ -129,7 +134,7 @@ function buildPodSpec(pool: WorkerPool, inputs: DeploymentInputs, runtime: PodRu
   const { spec } = pool;
   const { serviceAccountName, priorityClassName, runtimeClassName, nodeSelector, imagePullSecrets } = spec;
   const { schedulerName, hostAliases, dnsPolicy, dnsConfig, workingDir, readinessProbe } = spec;
-  const tolerations = buildTolerations(spec);
+  const tolerations = buildTolerations({ ...spec, ...defined({ accelerator: acceleratorOf(pool) }) });
   const affinity = buildAffinity(spec);
   const { volumes, volumeMounts } = buildVolumes(spec, { ...inputs, folders: runtime.folders });
   return {
@@ -211,16 +216,21 @@ type SideContainer = NonNullable<WorkerPoolSpec['sidecars']>[number];
 /**
  * Sidecars are init containers that always restart. Kubernetes keeps them running until the worker has exited, so a
  * draining worker still has its proxy. They come first, because the other init containers may need them too.
+ * Servers come last, because an init container may fetch their weights.
  */
 function buildSideContainers(
-  { sidecars = [], initContainers = [], securityContext = {} }: WorkerPoolSpec,
+  spec: WorkerPoolSpec,
   { initContainer }: PodRuntime,
 ): readonly Desired<V1Container>[] | undefined {
+  const { sidecars = [], initContainers = [], securityContext = {} } = spec;
   const inherited = defined({ readOnlyRootFilesystem: securityContext.readOnlyRootFilesystem });
+  const started = sidecars.map((each) => ({ ...containerOf(each, inherited), restartPolicy: 'Always' }));
+  const servers = started.filter(({ name }) => serverNamesOf(spec).includes(name));
   const all = [
-    ...sidecars.map((each) => ({ ...containerOf(each, inherited), restartPolicy: 'Always' })),
+    ...started.filter((each) => !servers.includes(each)),
     ...initContainers.map((each) => containerOf(each, inherited)),
     ...(initContainer === undefined ? [] : [initContainer]),
+    ...servers,
   ];
   return all.length === 0 ? undefined : all;
 }

@@ -7,6 +7,7 @@ import { isNvidia } from './devices.ts';
 export function withGpuVariable(desired: DesiredDeployment, pool: WorkerPoolSpec): DesiredDeployment {
   const { accelerator } = pool;
   if (accelerator === undefined || accelerator.check === 'Skip' || !isNvidia(accelerator.resource)) return desired;
+  if (accelerator.container !== undefined) return desired;
   const { metadata, spec } = desired;
   const { containers: [worker, ...others] = [] } = spec.template.spec ?? {};
   if (worker === undefined) return desired;

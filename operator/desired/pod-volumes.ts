@@ -16,7 +16,7 @@ import type { MountedFolder } from './pod-runtime.ts';
 type PoolVolume = NonNullable<WorkerPoolSpec['volumes']>[number];
 
 const temporary: MountedFolder = { mountPath: '/tmp', volume: { name: 'tmp', emptyDir: {} } };
-const sharedMemoryPath = '/dev/shm';
+export const sharedMemoryPath = '/dev/shm';
 
 export interface PodVolumes {
   readonly volumes: readonly Desired<V1Volume>[];

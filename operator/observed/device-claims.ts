@@ -1,5 +1,6 @@
 // An observable map of the WorkerPools whose tasks wait for a pod that finds no free GPU or other device. The WorkerPool
 // controller writes it, and pools with the adaptive policy read it to release idle pods.
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf, nameOf } from '#io/kube/object.ts';
 import { lacksClaimedDevices, type PodFacts } from '../conditions/pod-facts.ts';
@@ -26,7 +27,7 @@ export class DeviceClaims {
   /** `missingPods` is how many pods the pool's waiting tasks need beyond its ready ones. */
   record(pool: WorkerPool, pods: readonly PodFacts[], missingPods: number, nowMs: number): void {
     const key = keyOf(pool);
-    const { spec } = pool;
+    const spec = specWithAllGpus(pool);
     const { accelerator } = spec;
     if (pods.some(({ hasImplicitClaim }) => hasImplicitClaim)) this.#withImplicitClaims.add(key);
     else this.#withImplicitClaims.delete(key);
@@ -50,7 +51,8 @@ export class DeviceClaims {
   /** How many of this pool's pods would free the devices that other pools of its namespace wait for. */
   podsClaimedFrom(pool: WorkerPool, nowMs: number): number {
     const ownKey = keyOf(pool);
-    const { metadata, spec } = pool;
+    const { metadata } = pool;
+    const spec = specWithAllGpus(pool);
     if (spec.accelerator === undefined || this.#claims.has(ownKey)) return 0;
     const isProtected = nowMs - (this.#claimedAtMs.get(ownKey) ?? -Infinity) < protectedForMs;
     const isDynamic = spec.accelerator.claim !== undefined || this.#withImplicitClaims.has(ownKey);
@@ -70,6 +72,11 @@ export class DeviceClaims {
   #withdraw(key: string): void {
     if (this.#claims.delete(key)) this.onChange(nameOf(key).namespace);
   }
+}
+
+function specWithAllGpus(pool: WorkerPool): WorkerPool['spec'] {
+  const accelerator = acceleratorOf(pool);
+  return accelerator === undefined ? pool.spec : { ...pool.spec, accelerator };
 }
 
 /** False if the specs rule out that a node of one pool suits the other. */

@@ -28,7 +28,10 @@ class Pod:
         self.pool_in_spec: str = self.options.get('pool') or 'prefork'
         # The app's own setting may change it when Celery starts: see `settings/pool_type.py`.
         self.pool_type = self.pool_in_spec
-        self.prefetch = int(self.options.get('prefetch') or 1)
+        # `ServerCheck` of `core/pools/server-checks.ts`, for each sidecar that tasks cannot run without.
+        self.server_checks: list[dict[str, Any]] = json.loads(env.get('ARPEGGIO_SERVERS') or '[]')
+        # Most pools cannot give back a prefetched task when a server goes down.
+        self.prefetch = 1 if self.server_checks else int(self.options.get('prefetch') or 1)
         # Without `spec.acks`, the app's own setting may change it when Celery starts: see `settings/app_settings.py`.
         self.acks_late: bool = self.options.get('acks') != 'Early'
         # Without this option, the app's own setting may change it when Celery starts: see `settings/app_settings.py`.

@@ -222,6 +222,9 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
     _start_thread(_maintain_lease, parts, sender)
     _start_thread(parts.record.write_for_ever)
     _start_thread(parts.logs.send_for_ever)
+    if parts.lost_attempts:
+        for check in parts.pod.server_checks:
+            _start_thread(parts.lost_attempts.watch.follow_for_ever, check)
     if parts.ejection:
         _start_thread(parts.ejection.report_for_ever)
     _start_thread(parts.schedule.release_for_ever, DueSender(sender.app).send if parts.servers.is_rabbitmq else None)

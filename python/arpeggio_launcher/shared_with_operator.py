@@ -85,6 +85,7 @@ TAG_START = "arp:"
 WITHDRAWN_KEY = "arp:marked"
 KILL_MARK_PREFIX = "kill:"
 DEATHS_KEY = "arp:deaths"
+LOST_KEY = "arp:lost:"
 DEAD_LETTERS_KEY = "arp:dead:"
 BEAT_KEY = "arp:beat:"
 ORPHANED_SECONDS = 7776000
@@ -321,6 +322,19 @@ PROTOCOL_HEADERS = ["lang","task","id","shadow","eta","expires","group","group_i
 NESTING_HEADERS = ["stamps","headers"]
 CONTEXT_HEADERS = ["baggage","__django_structlog__"]
 IGNORED_HEADERS = ["arpeggio_*","x_arpeggio_*","x_death","x_first_death_*","x_last_death_*","x_delivery_count","x_acquired_count","x_delay","traceparent","tracestate","b3","x_b3_*","sentry_*","x_datadog_*","uber_trace_id","ot_tracer_*","x_amzn_trace_id","x_cloud_trace_context","newrelic","x_newrelic_*","elasticapm","elastic_apm_traceparent","x_instana_*","x_dynatrace","sw8*","request_id","x_request_id","correlation_id","x_correlation_id","celery_parent_id","baggage.sentry_*","baggage.llmobs.*","baggage.session.id","baggage.request_id","baggage.correlation_id","__django_structlog__.request_id","__django_structlog__.correlation_id","__django_structlog__.ip","__django_structlog__.task_id","__django_structlog__.parent_task_id","__django_structlog__.command_id","__django_structlog__.parent_command_id"]
+
+# servers (core/pools/server-checks.ts)
+SERVER_HOST = "127.0.0.1"
+SERVER_TIMES = {
+    "checkMs": 1000,
+    "exitMs": 200,
+    "connectMs": 100,
+}
+SERVER_START_NUMBER = 0
+SERVER_LOST_ERROR = "WorkerLost('a server of the pod went down while the task was running')"
+SUSPECT_GROUPS = 32
+DEATH_INVESTIGATION_SECONDS = 86400
+MARKED_SECONDS = 604800
 
 # GPUs (core/pools/)
 GKE_DRIVER_FOLDER = "/usr/local/nvidia"

@@ -96,6 +96,8 @@ class TaskLayers:
             parts.primary_calls.call_and_report if parts else None,
             # Keeps a task from failing because another has killed the CUDA context. Inside all that report a failure.
             parts.dead_contexts.hold_later_failures if parts else None,
+            # Keeps a task from failing because a server of the pod is down. Inside all that report a failure.
+            parts.lost_attempts.lose_if_server_is_down if parts and parts.lost_attempts else None,
         ]
 
     def around_run(self, task: Task) -> list[Wrapper | None]:

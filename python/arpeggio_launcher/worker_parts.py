@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from celery import Celery
@@ -73,6 +74,9 @@ from .unique.primary_calls import PrimaryCalls
 from .worker_driven_runs.one_trip_steps import OneTripSteps
 from .worker_driven_runs.prepared_sending import PreparedSending
 from .worker_driven_runs.step_endings import StepEndings
+
+if TYPE_CHECKING:
+    from .sidecars.lost_attempts import LostAttempts
 
 
 class WorkerParts:
@@ -173,12 +177,26 @@ class WorkerParts:
         self.replacement = ProcessReplacement(self)
         self.dead_contexts = DeadContexts(self.replacement, self.startup.cuda)
         self.kill_times = KillTimes(self)
-        self.intake.slots = lambda: min(self.startup.slots(), instructions.max_slots, self.replacement.max_slots())
+        self.lost_attempts = self.conclusion.lost_attempts = self._follow_servers(instructions)
+        self.intake.slots = lambda: (
+            0
+            if instructions.down_server
+            else min(self.startup.slots(), instructions.max_slots, self.replacement.max_slots())
+        )
         self.lease = Lease(pod, in_flight, instructions, self.intake, isolation, self.work, self.startup)
         self.lease.replacement_report = self.replacement.report
         self.startup.renew_lease = self.lease.renew
         if pod.pool_type in ('gevent', 'eventlet'):
             self.startup.renew_lease = lambda: self.lease.renew_beside_greenlets(servers.connect_to_in_flight_store())
+
+    def _follow_servers(self, instructions: Instructions) -> LostAttempts | None:
+        if not self.pod.server_checks:
+            return None
+        from .sidecars.lost_attempts import LostAttempts
+        from .sidecars.watch import ServerWatch
+
+        watch = ServerWatch(self.pod, instructions, self.startup.on_servers_ready)
+        return LostAttempts(self.pod, watch, self.in_flight, self.intake)
 
     def close(self) -> None:
         """Stores what the worker has left to report, and ends its lease."""

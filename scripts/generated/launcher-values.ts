@@ -7,6 +7,7 @@ import {
   eventLimits,
   eventTimes,
   interruptedError,
+  serverLostError,
   replacesHeader,
 } from '#core/tasks/attempts/attempt-event.ts';
 import { healthReportLimits } from '#core/tasks/attempts/ejection.ts';
@@ -52,6 +53,8 @@ import { refusalReport } from '#core/tasks/execution/refused-write.ts';
 import { resultsPing } from '#core/tasks/execution/results-ping.ts';
 import { routeAttribute } from '#core/runs/from-celery/app/declared-options.ts';
 import { gkeDriverFolder, gpuRefusalReason, gpuTimes } from '#core/pools/gpu-report.ts';
+import { serverHost, serverStartNumber, serverTimes } from '#core/pools/server-checks.ts';
+import { suspectGroups } from '#core/celery/headers/suspicion.ts';
 import { gpuSampleLimits } from '#core/pools/gpu-use.ts';
 import { deletedNamespaceCheck } from '#core/pools/deleted-namespace-check.ts';
 import { gpuOutOfMemory, maySplitHeader } from '#core/pools/out-of-memory.ts';
@@ -66,6 +69,8 @@ import { MAX_ONE_TRIP_RESULT_BYTES } from '#core/runs/worker-driven/one-trip-ste
 import { canvasHeader } from '#core/runs/worker-driven/step-claim.ts';
 import { attemptEventListBytesKey, attemptEventListKey } from '#io/attempts/attempt-event-writer.ts';
 import {
+  DEATH_INVESTIGATION_SECONDS,
+  MARKED_SECONDS,
   KILL_MARK_PREFIX,
   BrokerKeys,
   ORPHANED_SECONDS,
@@ -126,6 +131,7 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     WITHDRAWN_KEY: keys.marked,
     KILL_MARK_PREFIX,
     DEATHS_KEY: keys.deaths,
+    LOST_KEY: keys.lost(''),
     DEAD_LETTERS_KEY: keys.deadLetters(''),
     BEAT_KEY: keys.beat,
     ORPHANED_SECONDS,
@@ -274,6 +280,15 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     NESTING_HEADERS: nestingHeaders,
     CONTEXT_HEADERS: contextHeaders,
     IGNORED_HEADERS: ignoredHeaders,
+  },
+  'servers (core/pools/server-checks.ts)': {
+    SERVER_HOST: serverHost,
+    SERVER_TIMES: serverTimes,
+    SERVER_START_NUMBER: serverStartNumber,
+    SERVER_LOST_ERROR: serverLostError,
+    SUSPECT_GROUPS: suspectGroups,
+    DEATH_INVESTIGATION_SECONDS,
+    MARKED_SECONDS,
   },
   'GPUs (core/pools/)': {
     GKE_DRIVER_FOLDER: gkeDriverFolder,

@@ -125,6 +125,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
     '200 random canvases, RabbitMQ, the oldest Celery, and a chord of 10,000',
   'test/integration/fault-matrix/fault-matrix.test.ts': 'every fault on both brokers, and the other pool types',
   'test/integration/worker-pools/stop-notice.test.ts': 'every pool type on both brokers, and older Celery releases',
+  'test/integration/worker-pools/servers.test.ts': 'each pool type on both brokers, keyed queues, and a failing probe',
   'test/integration/connections/client-limit.test.ts': 'TLS, passwords, other pool types and older Celery releases',
   'test/integration/connections/refused-outcomes.test.ts': 'further replies, pool types and older Celery releases',
   'test/integration/operator/api-server-away.test.ts': 'outages of 70 seconds, each kind of outage, and a successor',

@@ -4,6 +4,7 @@ import { Worker } from 'node:worker_threads';
 import { errorText } from '#core/base/error-text.ts';
 import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
 import type { GpuReport } from '#core/pools/gpu-report.ts';
+import type { DownServer } from '#core/pools/server-checks.ts';
 import type { Heartbeat, LeaseTracker, WorkerLog } from '../runtime/worker-ports.ts';
 import type { FromLeaseThread, LeaseThreadData, ToLeaseThread } from './lease-message.ts';
 
@@ -96,6 +97,10 @@ export class LeaseManager implements LeaseTracker, Heartbeat {
 
   reportGpu(report: GpuReport): void {
     this.#post({ kind: 'Gpu', report });
+  }
+
+  reportServer(down: DownServer | undefined): void {
+    this.#post({ kind: 'Server', down });
   }
 
   reportRefusal(reply: string): void {

@@ -3,6 +3,7 @@ import type { AmqpAddress } from '#core/connection/amqp-address.ts';
 import type { RedisAddress } from '#core/connection/redis-address.ts';
 import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
 import type { GpuReport } from '#core/pools/gpu-report.ts';
+import type { DownServer } from '#core/pools/server-checks.ts';
 import type { HeartbeatData } from './heartbeat-sender.ts';
 
 /** The `workerData` of the lease thread. */
@@ -20,6 +21,7 @@ export interface LeaseThreadData {
   readonly queues: readonly string[];
   readonly heart: HeartbeatData;
   readonly gpu?: GpuReport | undefined;
+  readonly downServer?: DownServer | undefined;
 }
 
 export type ToLeaseThread =
@@ -30,6 +32,7 @@ export type ToLeaseThread =
   | { readonly kind: 'BatchSizes'; readonly sizes: Readonly<Record<string, number>> | undefined }
   | { readonly kind: 'Startup'; readonly report: StartupReport }
   | { readonly kind: 'Gpu'; readonly report: GpuReport }
+  | { readonly kind: 'Server'; readonly down: DownServer | undefined }
   /** Redis has just refused a write that the worker repeats. */
   | { readonly kind: 'Refusal'; readonly reply: string }
   /** The worker is ready for remote control from now on, so heartbeats begin. */

@@ -58,7 +58,7 @@ const heartbeats = new HeartbeatSender(
 const { work } = new TaskCounters(heartbeatData.tally);
 const held = new Set<string>();
 let startup: StartupReport = {};
-let { gpu } = workerData as LeaseThreadData;
+let { gpu, downServer } = workerData as LeaseThreadData;
 let batchSizes: LeaseReport['batchSizes'];
 let isOnline = false;
 let capacity: number | undefined;
@@ -81,7 +81,7 @@ async function renew(): Promise<void> {
     const lacksResults = performance.now() - pingedAtMs >= resultsPing.withinMs ? true : undefined;
     const clockOffsetMs = clusterClock.offsetMs() || undefined;
     const missing = await lease.renew(
-      { ...text, batchSizes, refusedWrite, lacksBroker, lacksResults, clockOffsetMs, ...gpuFields() },
+      { ...text, batchSizes, refusedWrite, lacksBroker, lacksResults, clockOffsetMs, ...faultFields() },
       tags,
     );
     void clusterClock.measureIfDue();
@@ -93,9 +93,9 @@ async function renew(): Promise<void> {
   }
 }
 
-/** A worker that has lost a required GPU has room only for the tasks that it still runs. */
-function gpuFields(): Pick<LeaseReport, 'gpu' | 'room'> {
-  return gpu?.hasStopped ? { gpu, room: held.size } : { gpu };
+/** A worker that has lost a required GPU or a server has room only for the tasks that it still runs. */
+function faultFields(): Pick<LeaseReport, 'gpu' | 'downServer' | 'room'> {
+  return (gpu?.hasStopped ?? downServer) ? { gpu, downServer, room: held.size } : { gpu };
 }
 
 async function pingResults(): Promise<void> {
@@ -126,6 +126,10 @@ function trackInFlight(message: ToLeaseThread): void {
     for (const tag of message.took) held.add(tag);
     for (const tag of message.released) held.delete(tag);
   }
+}
+
+function updateReport(message: ToLeaseThread): void {
+  if (message.kind === 'Server') downServer = message.down;
   if (message.kind === 'Startup') startup = message.report;
   if (message.kind === 'BatchSizes') batchSizes = message.sizes;
   if (message.kind === 'Gpu') gpu = message.report;
@@ -157,6 +161,7 @@ async function end(): Promise<void> {
 
 port.on('message', (message: ToLeaseThread) => {
   trackInFlight(message);
+  updateReport(message);
   sendWorkerEvents(message);
   if (message.kind === 'End') void end();
 });

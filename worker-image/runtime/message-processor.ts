@@ -31,6 +31,7 @@ import { stopDeadline } from '../tasks/stop-notice.ts';
 import { applyEffects, settlementOf, type ApplyEffectsPorts } from './apply-effects.ts';
 import type { TriageDecision } from './intake/triage-message.ts';
 import { reportFailedChord, reportPrimaryEnd } from './report-primary.ts';
+import { ServerOutages } from './server-outages.ts';
 import { Settler, type FreeingSlots } from './settler.ts';
 import { PrimaryWatcher } from './primary-watcher.ts';
 import type { TaskEvents } from './reporting/task-events.ts';
@@ -72,6 +73,7 @@ export class MessageProcessor {
   readonly #settler: Settler;
   readonly ejection: Ejection | undefined;
   readonly #failingRelease: FailingRelease | undefined;
+  readonly #outages: ServerOutages | undefined;
   readonly #performPorts: ApplyEffectsPorts;
   readonly #attemptEvents: AttemptEventReporter | undefined;
   readonly #primaryWatcher: PrimaryWatcher | undefined;
@@ -97,6 +99,7 @@ export class MessageProcessor {
     const slots = { busy: () => this.#busy, onCapacityChange: options.onRelease, skipped: options.skipped };
     this.ejection = ports.ejection && new Ejection({ ...ports, ...ports.ejection, ...slots });
     this.#failingRelease = ports.failingRelease && new FailingRelease({ ...ports, ...ports.failingRelease });
+    this.#outages = ports.servers && new ServerOutages(ports, ports.servers);
     const onChordFailure = (member: TaskMessage, failure: ResultMeta) => reportFailedChord(member, failure, ports);
     this.#performPorts = { ...ports, settler: this.#settler, onChordFailure };
     const { survivors } = ports.consumer;
@@ -295,7 +298,8 @@ export class MessageProcessor {
     const watcher = isAwaited(message) ? this.#primaryWatcher : undefined;
     events.started(message);
     watcher?.began(message);
-    const outcome = await runs.run(delivery, message, message.id, batch);
+    const run = runs.run(delivery, message, message.id, batch);
+    const outcome = await (this.#outages?.follow(delivery, message, run) ?? run);
     watcher?.ended(message, { mayRunAgain: outcome.kind === 'Retried' || outcome.kind === 'Requeued' });
     // The verdict comes first, because the worker could otherwise claim the task's retry.
     const verdict = this.ejection?.ended(message, outcome, beganMs);
@@ -359,7 +363,8 @@ export class MessageProcessor {
   }
 
   /** A call from a failed batch keeps its place in the queue. As a redelivered call, it then runs alone. */
-  #requeue(delivery: Delivery, { isFromBatch }: Outcome & { kind: 'Requeued' }): Promise<void> {
+  #requeue(delivery: Delivery, { isFromBatch, loss }: Outcome & { kind: 'Requeued' }): Promise<void> {
+    if (loss && this.#outages) return this.#outages.requeue(delivery, loss);
     const text = markRequeued(delivery.text) ?? delivery.text;
     return isFromBatch ? requeue([{ ...delivery, text }], this.#options.ports) : this.#republishAtBack(delivery, text);
   }

@@ -7,10 +7,12 @@ import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { StoredDeathCause } from '#core/pools/death-cause.ts';
 import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { GpuSample } from '#core/pools/gpu-use.ts';
+import type { DownServer } from '#core/pools/server-checks.ts';
 import type { AttemptEventWrite } from '#io/attempts/attempt-event-writer.ts';
 import type { Consumer } from '#io/brokers/broker.ts';
 import type { HealthReport, HealthVerdict } from '#io/brokers/ejection/pod-health.ts';
 import type { FailedCalls } from '#io/brokers/failing-releases/failed-calls.ts';
+import type { ServerSuspect } from '#io/brokers/redis/in-flight/death-causes.ts';
 import type { QueryTaskLocation } from '#io/brokers/task-locations.ts';
 import type { ChordCounter } from '#io/results/chord-counter.ts';
 import type { ResultStore } from '#io/results/result-store.ts';
@@ -78,6 +80,15 @@ export interface EjectionPorts {
   readonly fatalErrors: readonly { readonly type?: string; readonly message?: string }[];
 }
 
+/** The state of the sidecars that tasks cannot run without. */
+export interface ServerPorts {
+  /** Undefined while all are ready. */
+  readonly down: DownServer | undefined;
+  onChange(listener: () => void): void;
+  /** Checks their ports now. Resolves to the name of one that refuses connections. */
+  findRefusing(): Promise<string | undefined>;
+}
+
 export interface FailedCallPorts {
   readonly failedCalls: Pick<FailedCalls, 'keep'>;
   readonly podUid: string;
@@ -117,6 +128,10 @@ export interface WorkerPorts extends WorkerClock {
   readonly gpus?: { onReading: ((reading: Omit<GpuSample, 'attempts'>) => void) | undefined } | undefined;
   /** Reads why an earlier worker died. Absent where no operator records that. */
   readonly readCause?: (incarnation: string) => Promise<StoredDeathCause>;
+  /** Absent in a pod without servers. */
+  readonly servers?: ServerPorts | undefined;
+  /** See `DeathCauses.recordServerDeath`. */
+  readonly recordServerDeath?: (suspect: ServerSuspect) => Promise<string>;
   /** Stores the logs of attempts. Default: none are stored. */
   readonly logs?: CallLogCapture | undefined;
   /** Default: the pod is never ejected. */

@@ -163,8 +163,18 @@ export class TaskWorker implements ControlledWorker {
 
   start(): void {
     if (this.#loop !== undefined) return;
+    this.#followServers();
+    this.#ports.servers?.onChange(() => this.#followServers());
     this.#loop = this.#listenAndConsume();
     this.#etaScheduler?.start();
+  }
+
+  #followServers(): void {
+    const isDown = this.#ports.servers?.down !== undefined;
+    if (this.#stop.signal.aborted) return;
+    this.queues.setClosed(isDown);
+    if (isDown) void this.#requeueHeld();
+    else this.#onRelease();
   }
 
   /** Call this when the broker says that these messages no longer belong to this worker. Other workers run them now. */
@@ -430,6 +440,7 @@ export class TaskWorker implements ControlledWorker {
 
   /** How many tasks may run at once. */
   get #capacity(): number {
+    if (this.#ports.servers?.down !== undefined) return 0;
     return Math.min(
       this.settings.concurrency,
       this.#processor.concurrencyLimit,

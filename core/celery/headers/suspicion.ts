@@ -15,7 +15,7 @@ export interface Suspicion {
  * The suspects of one death are divided into about this many groups, and the tasks of a group run together. With many
  * suspects, running them one by one would take too long.
  */
-const suspectGroups = 32;
+export const suspectGroups = 32;
 
 /**
  * Whether a suspect has really ended, given the messages that were published at its end. A suspect that is requeued

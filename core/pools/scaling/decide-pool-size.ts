@@ -82,10 +82,8 @@ export function decidePoolSize(facts: SizeFacts, memory: SizeMemory): SizeDecisi
   verdict = yieldToScaler(verdict, facts.otherScaler, seen.replicas);
 
   // 7. No pod is added while the connection would reject its worker, and none runs on a queue of another runtime.
-  //    The condition `Ready` reports both.
-  let wanted = verdict.replicas;
-  if (facts.isConnectionClosed) wanted = Math.min(wanted, seen.replicas);
-  if (facts.hasRuntimeConflict) wanted = 0;
+  //    While its servers keep exiting, an autoscaled pool grows only to two pods. The condition `Ready` reports these.
+  const wanted = Math.min(verdict.replicas, usablePodsOf(facts));
 
   // 8. Surplus pods are cordoned. They stay until their tasks have ended [BusyPods], and until Kubernetes would remove
   //    exactly them [Rollout]. Only the spec's maximum removes a busy pod.
@@ -99,6 +97,15 @@ export function decidePoolSize(facts: SizeFacts, memory: SizeMemory): SizeDecisi
     recheckAtMs: Math.min(recheckAtMsOf(verdict, facts), learned.recheckAtMs, ahead.recheckAtMs, pollAtMs),
     memory: { ...kept, adaptive: learned.memory, ahead: ahead.memory, uncordoned },
   };
+}
+
+/** A second pod shows whether a server fails only on one node. */
+const podsWithFailingServers = 2;
+
+function usablePodsOf({ spec, seen, isConnectionClosed, hasRuntimeConflict, areServersFailing }: SizeFacts): number {
+  if (hasRuntimeConflict) return 0;
+  if (isConnectionClosed) return seen.replicas;
+  return areServersFailing && spec.kind === 'Auto' ? Math.max(seen.replicas, podsWithFailingServers) : Infinity;
 }
 
 function recheckAtMsOf({ recheckAtMs = Infinity }: ScalingVerdict, { spec }: SizeFacts): number {

@@ -27,6 +27,8 @@ export interface SizeFacts {
   readonly otherScaler?: OtherScaler | undefined;
   /** Whether the connection is not ready, or would reject the workers' writes. */
   readonly isConnectionClosed?: boolean;
+  /** Whether no pod is ready, and the server of one has exited and is still down. */
+  readonly areServersFailing?: boolean;
   readonly hasRuntimeConflict?: boolean;
   /** The live pods. Undefined while it is unknown which tasks they have. */
   readonly workers: readonly CordonablePod[] | undefined;

@@ -13,6 +13,7 @@ interface FieldsByReason {
   PreviousTemplate: 'detail';
   NodeRejectsPods: 'node';
   SideContainerFailing: 'pod' | 'container';
+  ServerDown: 'pod' | 'container';
   WorkerUnresponsive: 'pod' | 'node';
   WorkerWriteRefused: 'pod';
   WorkerRestarts: 'pod' | 'detail';
@@ -49,6 +50,10 @@ function workerLogs(options: string): NonNullable<Row<StatusCause>['command']> {
   return ({ pod }, namespace, { pool = {} }) => `kubectl logs -n ${namespace} ${pod} ${logOptionsOf(pool, options)}`;
 }
 
+function containerLogs({ pod, container }: StatusCause, namespace: string): string {
+  return `kubectl logs -n ${namespace} ${pod} -c ${container} --tail=50`;
+}
+
 const scalerEffect =
   "resizes the pool's Deployment. The pool yields to it, so that pods are not replaced over and over";
 
@@ -70,7 +75,12 @@ const table: { readonly [R in Reason]: Row<CauseWith<R>> } = {
   },
   SideContainerFailing: {
     sentence: ({ pod, container }, error) => `the container ${container} of pod ${pod} fails to start: ${error}`,
-    command: ({ pod, container }, namespace) => `kubectl logs -n ${namespace} ${pod} -c ${container} --tail=50`,
+    command: containerLogs,
+  },
+  ServerDown: {
+    sentence: ({ pod, container }, state) =>
+      `pod ${pod} takes no tasks until its server ${container} is ready: ${state}`,
+    command: containerLogs,
   },
   WorkerUnresponsive: {
     sentence: ({ pod, node }, fault) => `the worker in pod ${pod} on node ${node} ${fault}`,

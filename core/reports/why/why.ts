@@ -145,6 +145,8 @@ export interface ObservedPool {
   readonly metadata: ObjectIdentity;
   readonly spec: Pick<WorkerPoolSpec, 'queues' | 'paused' | 'replicas' | 'autoscaling' | 'image' | 'accelerator'> & {
     readonly workloadRef?: NonNullable<WorkerPoolSpec['workloadRef']>;
+    readonly sidecars?: NonNullable<WorkerPoolSpec['sidecars']>;
+    readonly neededSidecars?: readonly string[];
     readonly concurrency?: number;
     readonly celery?: { readonly app?: string; readonly pool?: string };
   };

@@ -97,11 +97,12 @@ export const gpuUseStatusSchema = z
     since: timestamp().describe('When the measurement began. It begins again with each release.'),
     // Without `OlderWorker`, the API server could refuse every write to a pool whose stored status has it.
     unknownBecause: z
-      .enum(['Mig', 'Shared', 'OtherVendor', 'OlderWorker', 'NoReading'])
+      .enum(['Mig', 'Shared', 'OtherVendor', 'Sidecar', 'OlderWorker', 'NoReading'])
       .exactOptional()
       .describe(
         'Why pods report no utilization. Mig: NVIDIA reports none for MIG devices. Shared: other pods use the same ' +
-          'GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. NoReading: NVML ' +
+          'GPU, by time slicing or MPS. OtherVendor: the devices are not from NVIDIA. ' +
+          'Sidecar: a sidecar has the GPUs, and the worker cannot see them. NoReading: NVML ' +
           'is missing, or does not respond. OlderWorker: only in a status that 0.9.0 wrote.',
       ),
   })

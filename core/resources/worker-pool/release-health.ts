@@ -133,6 +133,9 @@ export const recentFailuresSchema = z
     task: shortText().describe('The task that failed last.'),
     errorType: shortText().describe('The class of its error.'),
     lastFailedAt: timestamp().describe('When it failed.'),
+    downSidecar: shortText()
+      .exactOptional()
+      .describe('A sidecar that was down then, and is not one of neededSidecars.'),
   })
   .describe("Present while nearly all of the pool's last ten tasks have failed, for up to an hour after the last.");
 

@@ -27,6 +27,8 @@ const hasAddress = [
   '(has(each.startupProbe) && (has(each.startupProbe.httpGet) || has(each.startupProbe.tcpSocket)))',
   ...['readinessProbe', 'livenessProbe'].map((probe) => `(has(each.${probe}) && !has(each.${probe}.exec))`),
 ].join(' || ');
+const hasOwnLimit =
+  'has(each.resources) && has(each.resources.limits) && self.accelerator.resource in each.resources.limits';
 const namesContainer = 'has(self.accelerator) && has(self.accelerator.container)';
 const isServer = `(${namesContainer} && self.accelerator.container == each.name) || (has(self.neededSidecars) && each.name in self.neededSidecars)`;
 /** A followed pod may have the sidecar. The operator checks that. */
@@ -50,6 +52,12 @@ export const serverRules = [
     message:
       'the worker cannot tell whether the sidecar in accelerator.container or neededSidecars is ready: give that ' +
       'sidecar a readinessProbe with httpGet, tcpSocket or grpc, or a TCP port in ports',
+  },
+  {
+    rule: `!(${namesContainer}) || !has(self.sidecars) || !self.sidecars.exists(each, each.name == self.accelerator.container && ${hasOwnLimit})`,
+    message:
+      'the sidecar in accelerator.container gets its devices from accelerator.count: remove them from its ' +
+      'resources.limits',
   },
   {
     rule: `!(${namesContainer}) || !has(self.accelerator.perTask)`,

@@ -173,7 +173,7 @@ export const workerPoolSpecSchema = z
         "Celery's worker_prefetch_multiplier: a Celery worker reserves up to spec.concurrency times this many " +
           'tasks, including the running ones. More than 1 is faster for tasks of milliseconds, but short tasks ' +
           'may then wait behind long ones. The default is the smallest value that works well with the Celery ' +
-          'version of the image.',
+          'version of the image. A pool with neededSidecars or accelerator.container does not prefetch.',
       ),
     acks: z
       .enum(['Late', 'Early'])

@@ -100,6 +100,14 @@ export const workloadStatusSchema = z
       })
       .exactOptional()
       .describe("The devices in the container's limits, which count as spec.accelerator."),
+    sidecarAccelerator: z
+      .strictObject({
+        resource: z.string().max(317).describe('The extended resource, such as nvidia.com/gpu.'),
+        count: count().describe('How many devices the sidecars of a pod get together.'),
+        container: z.string().max(63).describe('The first of these sidecars.'),
+      })
+      .exactOptional()
+      .describe("The GPUs in the limits of the Deployment's other containers."),
     worker: workerCommandSchema
       .extend({ release: z.string().max(64).describe("The worker's release, as in status.template.hash.") })
       .exactOptional()

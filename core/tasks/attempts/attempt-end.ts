@@ -3,7 +3,7 @@
 import { celeryException, exceptionRepr } from '#core/celery/results/exception.ts';
 import { describePoison } from '#core/celery/poison.ts';
 import type { Outcome } from '../execution/outcome.ts';
-import { eventLimits, interruptedError, type AttemptEvent } from './attempt-event.ts';
+import { eventLimits, interruptedError, serverLostError, type AttemptEvent } from './attempt-event.ts';
 
 export type AttemptEnd = Pick<AttemptEvent, 'attempt' | 'error' | 'untilMs'>;
 
@@ -15,13 +15,18 @@ export function attemptEndOf(
   { isRetried, isStopping, nowMs }: { isRetried: boolean; isStopping?: boolean; nowMs: number },
 ): AttemptEnd {
   if (outcome.kind === 'Succeeded') return { attempt: 'Returned' };
-  if (outcome.kind === 'Requeued' && isStopping === true) return { attempt: 'Requeued', error: interruptedError };
-  if (outcome.kind === 'Ignored' || outcome.kind === 'Requeued') return { attempt: outcome.kind };
+  if (outcome.kind === 'Requeued') return requeuedEndOf(outcome.loss !== undefined, isStopping === true);
+  if (outcome.kind === 'Ignored') return { attempt: 'Ignored' };
   if (outcome.kind === 'Revoked') return { attempt: 'Stopped', error: outcome.reason };
   const error = errorOf(outcome).slice(0, eventLimits.errorCharacters).toWellFormed();
   if (!isRetried) return { attempt: 'Raised', error };
   const afterMs = outcome.kind === 'Retried' ? outcome.afterSeconds * 1_000 : 0;
   return { attempt: 'Retrying', error, untilMs: Math.round(nowMs + afterMs) };
+}
+
+function requeuedEndOf(isLost: boolean, isStopping: boolean): AttemptEnd {
+  if (isLost) return { attempt: 'Requeued', error: serverLostError };
+  return isStopping ? { attempt: 'Requeued', error: interruptedError } : { attempt: 'Requeued' };
 }
 
 function errorOf(outcome: Exclude<Outcome, { kind: 'Succeeded' | 'Ignored' | 'Requeued' | 'Revoked' }>): string {

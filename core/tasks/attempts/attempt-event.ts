@@ -129,6 +129,9 @@ export const eventLimits = {
 /** The error of a `Requeued` attempt whose worker was stopping. */
 export const interruptedError = "Interrupted('the task requeued itself because its worker was stopping')";
 
+/** The error of a `Requeued` attempt that was lost with a server of its pod. */
+export const serverLostError = "WorkerLost('a server of the pod went down while the task was running')";
+
 /** The tasks that replace a step of a Workflow have this header. Its value is the id of the step's task. */
 export const replacesHeader = 'arpeggio_replaces';
 

@@ -2,6 +2,7 @@
 // store and messages to publish.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { CeleryException } from '#core/celery/results/exception.ts';
+import type { Loss } from '#core/celery/headers/redelivery.ts';
 import type { PoisonDetails } from '#core/celery/poison.ts';
 import type { DeathCause } from '#core/pools/death-cause.ts';
 
@@ -43,8 +44,11 @@ export type Outcome =
     } & RaisedError)
   /** The task stores no result, whatever it did. A duplicate gets the `state` that its primary set before. */
   | { readonly kind: 'Ignored'; readonly state?: { readonly status: string; readonly resultText: JsonText } }
-  /** The task asks for its message to be requeued, or its batch has left it without an outcome. It has not ended. */
-  | { readonly kind: 'Requeued'; readonly isFromBatch?: true }
+  /**
+   * The task has not ended. It asks for its message to be requeued, its batch has left it without an outcome, or with
+   * `loss`, its server has gone down.
+   */
+  | { readonly kind: 'Requeued'; readonly isFromBatch?: true; readonly loss?: Loss }
   /** No errback is called. The reason is `expired` or `revoked` before the task ran, `terminated` while it ran. */
   | { readonly kind: 'Revoked'; readonly reason: string }
   | { readonly kind: 'NotRegistered' }

@@ -3,6 +3,7 @@
 import type { Redis } from 'ioredis';
 import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
 import type { GpuReport } from '#core/pools/gpu-report.ts';
+import type { DownServer } from '#core/pools/server-checks.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import { renewLeaseLua } from '../lua-scripts.ts';
 import { BrokerKeys } from '../broker-keys.ts';
@@ -33,6 +34,7 @@ export interface LeaseReport extends StartupReport {
   /** See `WorkerLease`. */
   readonly clockOffsetMs?: number | undefined;
   readonly gpu?: GpuReport | undefined;
+  readonly downServer?: DownServer | undefined;
   /** See `WorkReport`. */
   readonly ended?: number;
   readonly workedMs?: number;

@@ -34,6 +34,7 @@ import { connectionVersionFor } from '../../desired/connection-version.ts';
 import { mountsOf } from '../../desired/connection-volume.ts';
 import type { DesiredDeployment } from '../../desired/deployment.ts';
 import { findForbiddenAnnotation, findForbiddenLabel } from '../../desired/pod-annotations.ts';
+import { withoutGpuContainers } from '../../desired/servers.ts';
 import { buildWithWorkload } from '../../desired/workload/workload-deployment.ts';
 import {
   isSuperseded,
@@ -210,7 +211,8 @@ export class BeatController implements Controller {
         ...version,
         mountsLauncher,
       });
-      return applier.apply(await this.#adapt(built, pool, others), { existing, ownerUid: metadata.uid });
+      const desired = await this.#adapt(withoutGpuContainers(built, pool.spec), pool, others);
+      return applier.apply(desired, { existing, ownerUid: metadata.uid });
     });
   }
 

@@ -1,4 +1,5 @@
 // Measures how long the accelerators (such as GPUs) of a WorkerPool's pods were busy and idle, for `status.deviceTime`.
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import type { DeviceTime } from '#core/resources/worker-pool/device-time.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import {
@@ -53,7 +54,7 @@ export class DeviceMeter {
 
   /** Takes a sample, and returns the totals for status. Undefined for a pool that never had an accelerator. */
   sample(pool: WorkerPool, { pods, leases }: ObservedPods, nowMs: number): DeviceTime | undefined {
-    const { accelerator } = pool.spec;
+    const accelerator = acceleratorOf(pool);
     if (accelerator === undefined) return pool.status?.deviceTime;
     const holders = pods.filter(holdsNode);
     const known = this.#meter ?? meterFromStatus(pool, { holders, count: accelerator.count }, nowMs);

@@ -17,6 +17,7 @@ import { type ConnectionMounts, mountsIn, mountsOf } from '../../desired/connect
 import { type ConnectionVersion, connectionVersionFor, connectionVersionIn } from '../../desired/connection-version.ts';
 import { buildDeployment } from '../../desired/deployment.ts';
 import { withGpuVariable } from '../../desired/gpu-variable.ts';
+import { withServers } from '../../desired/servers.ts';
 import { keepTemplate } from '../../desired/keep-template.ts';
 import { rolloutIn } from '../../desired/quota-rollout.ts';
 import { withReadinessProbe } from '../../desired/readiness-probe.ts';
@@ -145,7 +146,7 @@ export class PoolDeployer {
       ({ mountsLauncher, isTemplateBroken }) => {
         const release = templateHashOf(pool.spec);
         const built = buildWithWorkload(buildDeployment, pool, followed.value, { ...inputs, mountsLauncher });
-        const desired = withRelease(withGpuVariable(built, pool.spec), release, deployment);
+        const desired = withRelease(withServers(withGpuVariable(built, pool.spec), pool.spec), release, deployment);
         const probed = pool.spec.runtime === 'Celery' ? desired : withReadinessProbe(desired);
         const adjusted = keepTemplate(probed, {
           specHash: release,

@@ -1,5 +1,6 @@
 // Adds the state of a WorkerPool's GPUs to its observation. Where the check is required, a pod whose GPUs do not work
 // counts as no capacity, so that the pool adds a pod for the tasks that it cannot take.
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import { defined } from '#core/base/defined.ts';
 import { isGpuFault, type GpuReport } from '#core/pools/gpu-report.ts';
 import { maxGpuFaults, type GpuFault, type GpuUseStatus } from '#core/resources/worker-pool/gpus.ts';
@@ -22,7 +23,8 @@ interface GpuPod {
 }
 
 export function withGpus(seen: PoolObservation, pool: WorkerPool, pods: readonly Pod[]): PoolObservation {
-  const { accelerator, concurrency } = pool.spec;
+  const { concurrency } = pool.spec;
+  const accelerator = acceleratorOf(pool);
   if (accelerator === undefined || accelerator.check === 'Skip') return seen;
   const leases = new Map(seen.leases?.map((lease) => [lease.podUid, lease]));
   const all = pods.filter(isLivePod).flatMap((pod): GpuPod[] => {
@@ -30,7 +32,7 @@ export function withGpus(seen: PoolObservation, pool: WorkerPool, pods: readonly
     const report = gpuReportOf(pod, lease, accelerator);
     return (lease ?? report) === undefined ? [] : [{ pod, hasWorker: lease !== undefined, report }];
   });
-  const gpus = factsOf(pool, all, seen);
+  const gpus = factsOf({ ...pool, spec: { ...pool.spec, accelerator } }, templateHashOf(pool.spec), all, seen);
   if (accelerator.check !== 'Require') return { ...seen, gpus };
   const faults = new Map(all.flatMap((each) => faultOf(each, false)).map((fault) => [fault.pod, fault]));
   const running = new Set(all.flatMap(({ pod, hasWorker }) => (hasWorker ? [pod.metadata.name] : [])));
@@ -59,8 +61,12 @@ export function withGpus(seen: PoolObservation, pool: WorkerPool, pods: readonly
   };
 }
 
-function factsOf({ spec, status = {} }: WorkerPool, pods: readonly GpuPod[], seen: PoolObservation): GpuFacts {
-  const release = templateHashOf(spec);
+function factsOf(
+  { spec, status = {} }: WorkerPool,
+  release: string,
+  pods: readonly GpuPod[],
+  seen: PoolObservation,
+): GpuFacts {
   const isSameRelease = status.template?.hash === release;
   const isIdle = seen.leases !== undefined && pods.length === 0;
   // A lost GPU or a hanging driver was that of one node, but the next pod will have the same image and settings.
@@ -87,6 +93,7 @@ function faultOf({ pod, report }: GpuPod, takesTasks: boolean): readonly GpuFaul
 }
 
 function unknownUseOf(spec: WorkerPool['spec'], { pod, report }: GpuPod): GpuUseStatus['unknownBecause'] {
+  if (spec.accelerator?.container !== undefined) return 'Sidecar';
   if (!isNvidia(spec.accelerator?.resource ?? '')) return 'OtherVendor';
   if (report === undefined) return 'NoReading';
   if (sharesGpus(spec, pod)) return 'Shared';

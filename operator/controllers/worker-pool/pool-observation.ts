@@ -368,9 +368,9 @@ function closedSlotsOf({ leases, ejections }: DepthReading, demand: Demand | und
     const state = ejections?.get(podUid)?.state;
     return state === 'Ejected' || (state === 'Restarting' && busy > 0);
   };
-  // `withGpus` counts the slots of a pod that has lost a GPU.
+  // `withGpus` counts the slots of a pod that has lost a GPU. One whose server is down counts like a starting pod.
   const closed = leases
-    .filter(({ gpu }) => gpu?.hasStopped !== true)
+    .filter(({ gpu, downServer }) => gpu?.hasStopped !== true && downServer === undefined)
     .map((lease) => (hasWork && staysOut(lease) ? { ...lease, room: lease.busy } : lease))
     .reduce((sum, { slots, room = slots }) => sum + Math.max(0, slots - room), 0);
   return closed === 0 ? undefined : closed;

@@ -1,5 +1,6 @@
 // Connects `decidePoolSize` to the operator: it collects the facts about a WorkerPool, and tells other parts of the
 // operator what was decided. It decides nothing itself.
+import { areServersFailing } from './pool-servers.ts';
 import { defined } from '#core/base/defined.ts';
 import type { PodStart } from '#core/resources/worker-pool/start-ahead.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
@@ -64,6 +65,7 @@ export class PoolSizer {
       adaptive: isAdaptive(pool) ? adaptiveFactsOf(seen, measured(), nowMs) : undefined,
       ahead: { ...this.#forecastOf(pool, seen), startMs: typicalStartMs(podStart), taskMs },
       isConnectionClosed: !isOpenToWorkers(connection),
+      areServersFailing: areServersFailing(seen),
       workers: connection?.state === 'Ready' ? seen.workers : undefined,
     };
   }

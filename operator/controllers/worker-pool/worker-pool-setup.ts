@@ -1,5 +1,6 @@
 // Creates the WorkerPool controller, and subscribes it to changes of pools, queues, pods, Deployments, connections and
 // queue depths.
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { keyOf, type KubeObject, nameOf } from '#io/kube/object.ts';
 import type { Change } from '#io/kube/object-store.ts';
@@ -43,7 +44,7 @@ export function createWorkerPoolController(deps: ControllerDeps): ControllerSetu
       deps.poolOutcomes.onChange = forecasts.onChange;
       deviceClaims.onChange = (namespace) => {
         for (const pool of deps.reflectors.workerPools.group(namespace))
-          if (isAdaptive(pool) && pool.spec.accelerator !== undefined) running.enqueue(keyOf(pool));
+          if (isAdaptive(pool) && acceleratorOf(pool) !== undefined) running.enqueue(keyOf(pool));
       };
       stops.push(...wireObjects(deps, running), ...wireConnections(deps, running), wireDepths(deps, running));
       stops.push(...wireOwned(deps, running));

@@ -28,6 +28,7 @@ import { isAdaptive } from './pool-demand.ts';
 import { PoolDeployer, type DeployResult } from './pool-deployer.ts';
 import { PodAnnotator } from './pod-annotator.ts';
 import { withGpus } from './pool-gpus.ts';
+import { withDownSidecar, withServerStates } from './pool-servers.ts';
 import { PoolSizer, type SizerDeps } from './pool-sizer.ts';
 import { PoolScaleIn } from './pool-scale-in.ts';
 import { observePool, type PoolObservation } from './pool-observation.ts';
@@ -147,7 +148,7 @@ export class WorkerPoolController implements Controller {
     const online = { ...observed, pods: state.online.correctReadiness({ ...observed, pods }, nowMs) };
     const responsive = withUnresponsivePods(online, { ...this.#deps, pool, tracker: state.unresponsive, nowMs });
     const allPods = this.#deps.reflectors.pods.group(keyOf(pool));
-    const seen = withGpus(responsive, pool, allPods);
+    const seen = withServerStates(withGpus(responsive, pool, allPods), pool, allPods, this.#deps.config.showResults);
     const refused = findRuntimeConflict(
       pool,
       poolsNaming(this.#deps.reflectors, pool.metadata.namespace, pool.spec.queues),
@@ -174,7 +175,7 @@ export class WorkerPoolController implements Controller {
       replicas,
       recheckAtMs,
       image: this.#deployer.imageOf(pool),
-      failures: state.guard.status,
+      failures: withDownSidecar(state.guard.status, pool, allPods),
       ...defined({ deployment: applied.deployment ?? existing, problem, waitsFor, otherScaler, podStart, unusedPods }),
       ...defined({ adaptive: memory.adaptive, ahead: aheadStatusOf(memory.ahead) }),
       ...defined({

@@ -1,5 +1,6 @@
 // Builds `status.workload` of a WorkerPool from the Deployment that it follows, and finds where the two disagree. It is
 // pure.
+import { gpusOfSidecars } from '#core/pools/pool-accelerator.ts';
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import { truncateText } from '#core/base/truncate.ts';
@@ -86,22 +87,25 @@ function judgeTemplate(pool: WorkerPool, template: WorkloadTemplate | undefined,
   const followed = followWorkload(pool, template, config);
   if (!followed.ok) {
     // The pods of the previous template keep running.
-    const { image, accelerator } = { ...pool.status?.workload };
+    const { image, accelerator, sidecarAccelerator } = { ...pool.status?.workload };
     const all = listed([['WorkloadRefused', followed.error], ...problems]);
-    return { status: { ...base, ...defined({ image, accelerator }), ...all } };
+    return { status: { ...base, ...defined({ image, accelerator, sidecarAccelerator }), ...all } };
   }
   const {
     worker,
+    pod: { initContainers = [] },
     pool: { spec },
     changes,
   } = followed.value;
   const differences = missingWork(pool, template, facts);
   const { image, accelerator } = spec;
+  const sidecars = initContainers.filter(({ restartPolicy }) => restartPolicy === 'Always');
   return {
     status: {
       ...base,
       container: worker.name,
       ...defined({ image, accelerator: accelerator && { resource: accelerator.resource, count: accelerator.count } }),
+      ...defined({ sidecarAccelerator: gpusOfSidecars(sidecars, accelerator) }),
       changes: changes.slice(0, maxWorkloadEntries).map(shown),
       ...listed([
         ...differences.map((each): Problem => ['CommandDiffers', `the command of ${kind} ${name} ${each}`]),

@@ -6,11 +6,13 @@ import { parseDurationMs } from '#core/base/duration.ts';
 import { fail, ok, type Result } from '#core/base/result.ts';
 import { forbiddenKindOf, splitDevices, whyPreStopIsLeftOut, whyProbeFails } from '#core/celery/pod-rules.ts';
 import { celeryVariables, isAttached } from '#core/resources/worker-pool/celery-worker.ts';
+import { serverNamesOf } from '#core/resources/worker-pool/servers.ts';
 import { owningLabels } from '#core/resources/worker-pool/worker-labels.ts';
 import type { WorkerPool, WorkerPoolSpec } from '#core/resources/worker-pool/worker-pool.ts';
 import { workloadKindOf } from '#core/resources/worker-pool/workload-ref.ts';
 import type { Config } from '../../config.ts';
 import { findForbiddenAnnotation, isAllowed } from '../pod-annotations.ts';
+import { serverCheckOf } from '../servers.ts';
 import { needsSharedProcesses } from './stop-hooks.ts';
 import {
   findRefusal,
@@ -74,7 +76,11 @@ export function followWorkload(
   const others = sideContainersOf(template.spec, found.value, own);
   const merged = withOwnSecurity({ ...template.spec, containers: [adapted.value], initContainers: others.value }, own);
   const policy = securityPolicyOf(pool.metadata.namespace, config, findOwnCode(own));
-  const refusal = whyClaimsAreRefused(template, own) ?? findRefusal(merged, own, policy);
+  const refusal = [
+    whyClaimsAreRefused(template, own),
+    whyServersAreRefused(others.value, own),
+    findRefusal(merged, own, policy),
+  ].find(Boolean);
   if (refusal !== undefined) return refuse(refusal);
   const secured = secure(merged, own, policy);
   const {
@@ -107,17 +113,32 @@ function sideContainersOf(pod: PodSpec, worker: Container, own: WorkerPoolSpec):
   const initContainers = (pod.initContainers ?? []).filter(
     ({ restartPolicy }) => (restartPolicy === 'Always' ? own.sidecars : own.initContainers) === undefined,
   );
+  // The worker is meant to wait for a server.
+  const isServer = ({ name }: Container): boolean => serverNamesOf(own).includes(name);
+  const started = sidecars.map((each) => (isServer(each) ? { ...each, restartPolicy: 'Always' } : asSidecar(each)));
   return {
-    value: [...initContainers, ...sidecars.map(asSidecar)],
+    value: [...initContainers, ...started],
     changes: [
       ...ofCelery.map(({ name }) => `container ${name} is left out, because it runs another Celery worker or a beat`),
       ...sidecars.map(
-        ({ name, startupProbe }) =>
-          `container ${name} is a sidecar${startupProbe ? ' without its startupProbe' : ''}: it starts before the ` +
-          'worker and any init container that a webhook appends, and stops after the worker',
+        (each) =>
+          `container ${each.name} is a sidecar${each.startupProbe && !isServer(each) ? ' without its startupProbe' : ''}: ` +
+          'it starts before the worker and any init container that a webhook appends, and stops after the worker',
       ),
     ],
   };
+}
+
+/** The API server checks the pool's own sidecars. */
+function whyServersAreRefused(containers: readonly Container[], own: WorkerPoolSpec): string | undefined {
+  if (own.sidecars !== undefined) return undefined;
+  const fields = 'spec.neededSidecars or spec.accelerator.container';
+  return serverNamesOf(own).flatMap((name) => {
+    const server = containers.find((each) => each.name === name && each.restartPolicy === 'Always');
+    if (server === undefined) return `has no container ${name} that runs beside the worker: correct ${fields}`;
+    const advice = 'give it a TCP port in ports, or a readinessProbe with httpGet, tcpSocket or grpc';
+    return serverCheckOf(server) ? [] : `does not show the worker whether container ${name} is ready: ${advice}`;
+  })[0];
 }
 
 /**
@@ -245,7 +266,7 @@ function podChangesOf(own: WorkerPoolSpec, pod: FollowedPod['pod'], worker: Cont
   const isCutShort = graceSeconds * 1000 > (parseDurationMs(own.drainTimeout) ?? 0);
   return [
     isCutShort && `running tasks get spec.drainTimeout (${own.drainTimeout}) to finish, instead of ${graceSeconds}s`,
-    deviceChangeOf(own, worker),
+    deviceChangeOf(own, pod, worker),
     (own.shareProcessNamespace ?? pod.shareProcessNamespace) === undefined &&
       needsSharedProcesses(pod, worker, isAttached(own)) &&
       'the containers share their processes, so that a sidecar that ignores SIGTERM can be stopped; set ' +
@@ -258,12 +279,14 @@ function podChangesOf(own: WorkerPoolSpec, pod: FollowedPod['pod'], worker: Cont
 }
 
 /** An `accelerator` that only sets `check` gets the default of one `nvidia.com/gpu`, which is easy to miss. */
-function deviceChangeOf({ accelerator }: WorkerPoolSpec, worker: Container): string | false {
-  const [own, followed] = [accelerator, splitDevices(worker.resources).accelerator].map(
+function deviceChangeOf({ accelerator }: WorkerPoolSpec, pod: FollowedPod['pod'], worker: Container): string | false {
+  const holder = pod.initContainers?.find(({ name }) => name === accelerator?.container) ?? worker;
+  const [own, followed] = [accelerator, splitDevices(holder.resources).accelerator].map(
     (each) => each && `${each.count} ${each.resource}`,
   );
   if (own === undefined || followed === undefined || own === followed) return false;
-  return `the worker gets spec.accelerator (${own}) instead of ${followed}; set its count and resource to keep those`;
+  const who = holder === worker ? 'the worker' : `container ${holder.name}`;
+  return `${who} gets spec.accelerator (${own}) instead of ${followed}; set its count and resource to keep those`;
 }
 
 function hidesSharedMemory(own: WorkerPoolSpec, { resources, volumeMounts = [] }: Container): boolean {

@@ -23,8 +23,9 @@ function refusalOf(pod: Pod): GpuReport | undefined {
 
 /** Kubernetes lists the devices of a claim as `claim:NAME` or `claim:NAME/REQUEST`. */
 function devicesOf(pod: Pod, accelerator: Accelerator) {
-  const { resource, claim } = accelerator ?? {};
-  const { allocatedResourcesStatus = [] } = workerContainerOf(pod) ?? {};
+  const { resource, claim, container } = accelerator ?? {};
+  const sidecar = pod.status?.initContainerStatuses?.find(({ name }) => name === container);
+  const { allocatedResourcesStatus = [] } = sidecar ?? workerContainerOf(pod) ?? {};
   return allocatedResourcesStatus
     .filter(({ name }) => (claim === undefined ? name === resource : name.split('/')[0] === `claim:${claim}`))
     .flatMap(({ resources = [] }) => resources);

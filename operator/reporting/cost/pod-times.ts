@@ -1,5 +1,6 @@
 // Tracks when each worker pod was scheduled on a node and when it ended, from the operator's watch of pods. Cost
 // accounting charges the worker slots and GPUs of a pod for that period.
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import { costLimits } from '#core/reports/cost/cost-limits.ts';
 import type { PodSize } from '#core/reports/cost/pod-account.ts';
 import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
@@ -128,10 +129,10 @@ export class PodTimes {
   #sizeOf(namespace: string, { metadata }: Pod): (PodSize & { readonly connection: string }) | undefined {
     const { workerPools, taskQueues } = this.#deps.reflectors;
     const pool = metadata.labels?.[poolLabel] ?? '';
-    const spec = workerPools.get(`${namespace}/${pool}`)?.spec;
+    const { spec, status = {} } = { ...workerPools.get(`${namespace}/${pool}`) };
     const [queue] = spec?.queues.flatMap((name) => taskQueues.get(`${namespace}/${name}`) ?? []) ?? [];
     if (spec === undefined || queue === undefined) return undefined;
-    const { count: gpus, perTask: gpusPerTask = gpus } = spec.accelerator ?? { count: 0 };
+    const { count: gpus, perTask: gpusPerTask = gpus } = acceleratorOf({ spec, status }) ?? { count: 0 };
     return { pool, slots: spec.concurrency, gpus, gpusPerTask, connection: queue.spec.connection };
   }
 

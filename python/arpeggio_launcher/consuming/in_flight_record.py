@@ -12,7 +12,7 @@ import contextlib
 import json
 import time
 from collections import deque
-from typing import Callable
+from typing import Any, Callable
 
 import celery
 import kombu
@@ -85,6 +85,14 @@ class InFlightRecord:
     def entry_of(self, tag: str) -> bytes:
         """The JSON `[message, exchange, routing key]`, or no bytes."""
         return bytes(self.client.hget(self.messages_key, tag) or b'')
+
+    def add_headers(self, tag: str, headers: dict[str, Any]) -> None:
+        """Changes the message that a requeue from this record sends."""
+        entry = self.entry_of(tag)
+        if entry:
+            message, *origin = json.loads(entry)
+            message['headers'] = {**(message.get('headers') or {}), **headers}
+            write_bounded(self.client, ('HSET', self.messages_key, tag, json.dumps([message, *origin])))
 
     def mark_begun(self, tag: str) -> None:
         self.client.zadd(self.index_key, {tag: time.time()}, xx=True)

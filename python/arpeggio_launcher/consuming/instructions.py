@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import sys
 import time
+from typing import Any
 
 
 class Instructions:
@@ -23,11 +24,13 @@ class Instructions:
         self.max_slots = sys.maxsize
         # `gpus/watch.py` sets it for good, if the check is required. It has the effects of an ejection.
         self.has_lost_gpu = False
+        # `sidecars/watch.py` sets it while a server of the pod is not ready, with the same effects.
+        self.down_server: dict[str, Any] | None = None
 
     @property
     def is_ejected(self) -> bool:
         """Whether the verdict forbids all tasks."""
-        return self.has_lost_gpu or self.health_verdict in ('Wait', 'Restart')
+        return self.has_lost_gpu or bool(self.down_server) or self.health_verdict in ('Wait', 'Restart')
 
     @property
     def skipped_task(self) -> str | None:
@@ -35,7 +38,8 @@ class Instructions:
 
     def skips(self, task: str) -> bool:
         """`Wait` and `Restart` skip every task: the worker may have claimed a message before the pod was cordoned."""
-        return self.has_lost_gpu or self.health_verdict in ('Wait', 'Restart', f'Skip:{task}')
+        is_unfit = self.has_lost_gpu or bool(self.down_server)
+        return is_unfit or self.health_verdict in ('Wait', 'Restart', f'Skip:{task}')
 
     def update(self, cordon_ms: int, has_withdrawn: bool, queue_rules: dict[bytes, bytes]) -> None:
         self.take_rules(queue_rules)

@@ -127,6 +127,10 @@ class Intake(ABC):
         """Requeues messages whose tasks have not begun, at the front. Returns those that no other worker could run."""
 
     @abstractmethod
+    def requeue_lost(self, request: Request, marks: dict[str, Any]) -> bool:
+        """Adds headers to the message of a lost attempt. Returns False if Celery still has to requeue it."""
+
+    @abstractmethod
     def expect_settlement(self, request: Request, returns: bool) -> None:
         """Celery's loop is about to acknowledge or requeue the message. A broken connection may drop that call."""
 

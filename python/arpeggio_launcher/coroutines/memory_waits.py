@@ -14,6 +14,11 @@ def sleep_for_memory(pool_type: str, seconds: float) -> None:
     global _latest_end
     if is_within_coroutine_task():
         _latest_end = max(_latest_end, time.monotonic() + seconds)
+    sleep_in_task(pool_type, seconds)
+
+
+def sleep_in_task(pool_type: str, seconds: float) -> None:
+    """Pauses only the calling task, in any type of pool."""
     if pool_type != 'asyncio':
         time.sleep(seconds)
         return

@@ -35,6 +35,7 @@ if TYPE_CHECKING:
     from ..kept_logs.manager import LogManager
     from ..liveness.ejection import Ejection
     from ..liveness.work_done import WorkDone
+    from ..sidecars.lost_attempts import LostAttempts
     from ..unique.primary_calls import PrimaryCalls
     from ..worker_driven_runs.step_endings import StepEndings
     from .final_hooks import FinalHooks
@@ -54,6 +55,7 @@ class Conclusion:
     canvas_steps: StepEndings | None = None
     ejection: Ejection | None = None
     final_hooks: FinalHooks | None = None
+    lost_attempts: LostAttempts | None = None
     kills: MemoryKills = field(default_factory=MemoryKills)
     # The terminated tasks whose code still runs, each with the time at which it is completed regardless.
     stopping: dict[Request, float] = field(default_factory=dict)
@@ -70,6 +72,8 @@ class Conclusion:
         """Runs before Celery handles the end and forgets that the task ran."""
         unsettled_requests.add(request)
         self.work.count_end(request)
+        if self.lost_attempts and ending.error:
+            self.lost_attempts.watch.check_ports(request)
         if ending.is_early:
             self.attempts.on_terminate(request)
         if self.ejection:
@@ -152,6 +156,8 @@ class Conclusion:
             _report_failure(request, ending)
 
     def _requeue_or_fail(self, request: Request, ending: Ending) -> None:
+        if self.lost_attempts and self.lost_attempts.requeue_if_lost(request, ending):
+            return
         if isinstance(ending.error, Reject) and request._context.get('arpeggio_stop_deadline'):
             _requeue_interrupted(request, ending)
             return

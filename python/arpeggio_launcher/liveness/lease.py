@@ -142,7 +142,10 @@ class Lease:
             report['replaced'] = replaced
         if self.gpu_report:
             report['gpu'] = self.gpu_report()
-        if self.instructions.has_lost_gpu:
+        down_server = self.instructions.down_server
+        if down_server:
+            report['downServer'] = down_server
+        if down_server or self.instructions.has_lost_gpu:
             report['room'] = len(running_requests())
         if cluster_clock.offset_ms():
             report['clockOffsetMs'] = cluster_clock.offset_ms()

@@ -178,6 +178,11 @@ class RabbitIntake(Intake):
                 self._requeue(request)
         return kept
 
+    def requeue_lost(self, request: Request, marks: dict[str, Any]) -> bool:
+        self._in_flight.record_loss(request.message, self.queue_of(request), marks)
+        request.message.is_unbegun = True  # The delivery limit of a quorum queue must not count it: see `republish.py`.
+        return False
+
     def expect_settlement(self, request: Request, returns: bool) -> None:
         if not returns and not request.task.acks_late:
             self._acknowledged_early.append((self.tag_of(request) or tag_of(request.message)).rstrip(RELEASED))

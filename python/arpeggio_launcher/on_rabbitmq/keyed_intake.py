@@ -88,6 +88,12 @@ class KeyedIntake(RabbitIntake):
         self._keyed.abandon(lambda message: message.request in requests)
         return super().give_back([each for each in requests if not _is_keyed(each)])
 
+    def requeue_lost(self, request: Request, marks: dict[str, Any]) -> bool:
+        if not _is_keyed(request):
+            return super().requeue_lost(request, marks)
+        self._keyed.add_headers(request.message, marks)
+        return not self.give_back([request])
+
     def hold_until_eta(self, request: Request, held: HeldEta) -> bool:
         if not _is_keyed(request):
             self.etas.add(request, held)

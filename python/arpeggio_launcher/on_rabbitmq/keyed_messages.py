@@ -130,6 +130,9 @@ class KeyedMessages:
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare()
 
+    def add_headers(self, message: KeyedMessage, headers: dict[str, Any]) -> None:
+        self._in_flight.add_headers(message.delivery_tag, headers)
+
     def may_still_receive(self) -> bool:
         return self._is_used and (bool(self.held.request) or self.held.is_unsure())
 

@@ -26,6 +26,7 @@ from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.record_entries import call_of, entry_of, tag_of, was_routed
+from ..full_redis.refused_calls import write_bounded
 from ..suspects.losses import count_in
 
 # The suffix of the tag of a message that RabbitMQ no longer has.
@@ -219,6 +220,12 @@ class RabbitRecord:
         """Whether a call with this id and these arguments runs or has just ended. `calls.lua` describes the keys."""
         key = f'{self._in_flight.prefix}{shared.CALL_KEY}{call_of(message)}'
         return bool(self._in_flight.client.exists(key, f'{key}@{queue}'))
+
+    def record_loss(self, message: Message, queue: str, marks: dict[str, Any]) -> None:
+        """RabbitMQ requeues a message unchanged, so its next worker gets these headers from `copies.lua`."""
+        key = self._in_flight.prefix + shared.LOST_KEY + tag_of(message)
+        loss = json.dumps({**marks, 'arpeggio_lost_from': queue})
+        write_bounded(self._in_flight.client, ('RPUSH', key, loss), ('EXPIRE', key, shared.MARKED_SECONDS))
 
     def read_rules(self) -> dict[bytes, bytes]:
         return dict(self._in_flight.client.hgetall(self._in_flight.prefix + shared.QUEUE_RULES_KEY))

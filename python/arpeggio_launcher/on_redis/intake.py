@@ -174,6 +174,12 @@ class RedisIntake(Intake):
             self.compare_record()
         return broadcasts
 
+    def requeue_lost(self, request: Request, marks: dict[str, Any]) -> bool:
+        self._in_flight.add_headers(self.tag_of(request), marks)
+        has_left = not self.give_back([request])
+        self.on_permit_released()
+        return has_left
+
     def expect_settlement(self, request: Request, returns: bool) -> None:
         tag = request.message.delivery_tag
         if not returns:

@@ -38,6 +38,7 @@ class StartupHooks:
         self.processes = LoadingProcesses(pod, self.cuda)
         self.processes.on_loaded = self._mark_if_ready
         self.renew_lease: Callable[[], None] = lambda: None
+        self._awaits_servers = bool(pod.server_checks)
         # Since when a slow hook has been blocking the main process.
         self.blocked_since: float | None = None
         self._error = ''
@@ -121,8 +122,13 @@ class StartupHooks:
             self._have_returned = True
             self._mark_if_ready()
 
+    def on_servers_ready(self) -> None:
+        """The kubelet cannot tell if a server has no probe, and a rollout would go on without it."""
+        self._awaits_servers = False
+        self._mark_if_ready()
+
     def _mark_if_ready(self) -> None:
-        if not self._is_ready and self._have_returned and self.processes.are_ready():
+        if not (self._is_ready or self._awaits_servers) and self._have_returned and self.processes.are_ready():
             self._is_ready = True
             mark_online()
 

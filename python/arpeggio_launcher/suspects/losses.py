@@ -26,6 +26,20 @@ def deaths_in(headers: Mapping[str, Any]) -> int:
     return deliveries if deaths is None else deaths + max(0, deliveries - max(1, deaths))
 
 
+def marks_of_loss(headers: Mapping[str, Any], death: str, suspects: int, killed: str | None) -> dict[str, Any]:
+    """The headers that `markLost` of `core/celery/headers/redelivery.ts` writes. `killed`: if the task ran alone."""
+    retries, deaths = headers.get('retries') or 0, deaths_in(headers) + bool(killed)
+    marks = {
+        'redelivered': True,
+        shared.DELIVERIES_HEADER: [retries, max(1, deaths)],
+        shared.DEATHS_HEADER: [retries, deaths],
+        shared.SUSPECT_HEADER: [retries, death, max(1, suspects // shared.SUSPECT_GROUPS)],
+    }
+    earlier = headers[shared.LOST_WITH_HEADER][1:] if count_in(headers, shared.LOST_WITH_HEADER) else []
+    workers = [*earlier, killed] if killed else earlier
+    return {**marks, shared.LOST_WITH_HEADER: [retries, *workers[-shared.MAX_DEATHS :]]}
+
+
 def why_not_run(headers: Mapping[str, Any]) -> Exception | None:
     """The error with which a task fails instead of running again. TypeScript workers use `lossesOf` for this."""
     deliveries = count_in(headers, shared.DELIVERIES_HEADER)

@@ -8,6 +8,7 @@ export class ServedQueues {
   readonly #ports: Pick<WorkerPorts, 'consumer' | 'log'>;
   #names: readonly string[];
   readonly #suspended = new Set<string>();
+  #isClosed = false;
 
   constructor(ports: Pick<WorkerPorts, 'consumer' | 'log'>, names: readonly string[]) {
     this.#ports = ports;
@@ -30,17 +31,29 @@ export class ServedQueues {
   /** Claims nothing from a queue until `resume`. The worker still counts as serving it. */
   suspend(queue: string): void {
     this.#suspended.add(queue);
-    this.#ports.consumer.takeFrom(this.#names.filter((each) => !this.#suspended.has(each)));
+    this.#apply();
   }
 
   resume(): void {
-    if (this.#suspended.size > 0) this.#ports.consumer.takeFrom(this.#names);
+    if (this.#suspended.size === 0) return;
     this.#suspended.clear();
+    this.#apply();
+  }
+
+  /** A closed worker claims from no queue, so the broker keeps no message for it. */
+  setClosed(isClosed: boolean): void {
+    if (isClosed === this.#isClosed) return;
+    this.#isClosed = isClosed;
+    this.#apply();
   }
 
   #change(queues: readonly string[]): void {
     this.#names = queues;
-    this.#ports.consumer.takeFrom(queues);
+    this.#apply();
     this.#ports.log.info({ queues }, 'remote control has changed the queues of this worker');
+  }
+
+  #apply(): void {
+    this.#ports.consumer.takeFrom(this.#isClosed ? [] : this.#names.filter((each) => !this.#suspended.has(each)));
   }
 }

@@ -3,7 +3,7 @@
 import { obstacleToUndo, targetOf } from '#core/pools/releases/judge-release.ts';
 import type { FailingTask, ReleaseHealth } from '#core/resources/worker-pool/release-health.ts';
 import { troubleOf } from '../doctor/root-cause.ts';
-import { describeCommand } from '../suggested-commands.ts';
+import { describeCommand, patchCommand } from '../suggested-commands.ts';
 import type { ObjectIdentity, ObservedPool, Trouble } from '../why.ts';
 
 const maxNamedTasks = 3;
@@ -96,4 +96,16 @@ export function failingTaskTroubles({ metadata, status = {} }: ObservedPool): re
     troubles.push({ ...troubleOf(why), level: 'Warning' });
   }
   return troubles;
+}
+
+/** The operator cannot know that tasks need a sidecar, so it suggests the mark if they fail while one is down. */
+export function downSidecarTroubles({ metadata, spec, status }: ObservedPool): readonly Trouble[] {
+  const { downSidecar } = { ...status?.recentFailures };
+  const { neededSidecars = [] } = spec;
+  if (downSidecar === undefined || neededSidecars.includes(downSidecar)) return [];
+  const sentence =
+    `tasks of WorkerPool ${metadata.name} have failed while its sidecar ${downSidecar} was down. If they need it, ` +
+    'add it to spec.neededSidecars, so that a pod takes tasks only while it is ready';
+  const command = patchCommand('workerpools', metadata, { neededSidecars: [...neededSidecars, downSidecar] });
+  return [{ ...troubleOf({ cause: 'TasksFail', sentence, command }), level: 'Warning' }];
 }

@@ -1,5 +1,6 @@
 // Part of `kubectl arpeggio why`: explains why a WorkerPool takes no tasks or cannot run its pods. It may be paused or
 // scaled to zero, or its pods may crash or be unschedulable. Each cause comes with a command that helps.
+import { acceleratorOf } from '#core/pools/pool-accelerator.ts';
 import { defined } from '#core/base/defined.ts';
 import type { Condition } from '#core/resources/condition.ts';
 import { commandOfCauses, findCause } from '../status-causes.ts';
@@ -66,26 +67,22 @@ export function faultCauses(pool: ObservedPool, { firstHand, queues = [], pools 
 
 function whatCannotRun({ reason, running }: PoolFault): string {
   if (reason === 'WorkerWriteRefused') return 'all its tasks';
-  if (reason === 'WorkerUnresponsive' || reason === 'GpuLost') return running === 0 ? 'tasks' : 'tasks in all its pods';
+  if (faultsOfOneWorker.has(reason)) return running === 0 ? 'tasks' : 'tasks in all its pods';
   return running === 0 ? 'its pods' : 'all its pods';
 }
 
 const maxNamedHolders = 5;
 
 /** If the scheduler finds too few devices for a pool, names the other pools of the namespace that have such devices. */
-function describeDeviceHolders(
-  { metadata, spec }: ObservedPool,
-  fault: PoolFault,
-  pools: readonly ObservedPool[],
-): string {
-  const resource = spec.accelerator?.resource;
+function describeDeviceHolders(pool: ObservedPool, fault: PoolFault, pools: readonly ObservedPool[]): string {
+  const resource = acceleratorOf(pool)?.resource;
   const isLacking = fault.causes?.some(
     ({ reason, name }) => reason === 'InsufficientResource' && (name === resource || name === 'resourceClaims'),
   );
   if (resource === undefined || isLacking !== true) return '';
   const holders = pools
-    .filter((other) => other.metadata.name !== metadata.name && other.spec.accelerator?.resource === resource)
-    .map((other) => ({ other, count: scheduledPodsOf(other) * (other.spec.accelerator?.count ?? 0) }))
+    .filter((other) => other.metadata.name !== pool.metadata.name && acceleratorOf(other)?.resource === resource)
+    .map((other) => ({ other, count: scheduledPodsOf(other) * (acceleratorOf(other)?.count ?? 0) }))
     .filter(({ count }) => count > 0)
     .sort((one, next) => next.count - one.count)
     .map(
@@ -126,7 +123,12 @@ function faultsInConditions(pool: Pick<ObservedPool, 'status'>): readonly PoolFa
 }
 
 /** With these reasons, the message names a pod, and the pool may still be ready. */
-const faultsOfOneWorker: ReadonlySet<string> = new Set(['WorkerUnresponsive', 'WorkerWriteRefused', 'GpuLost']);
+const faultsOfOneWorker: ReadonlySet<string> = new Set([
+  'WorkerUnresponsive',
+  'WorkerWriteRefused',
+  'GpuLost',
+  'ServerDown',
+]);
 
 /** If pods are unschedulable, `Stuck` only repeats that, unless a node rejects the other pods. */
 function isFault(ready: Condition, areUnschedulable: boolean): boolean {

@@ -101,6 +101,7 @@ const unknownUse: Readonly<Record<NonNullable<GpuUseStatus['unknownBecause']>, s
   Mig: 'NVIDIA reports no utilization for MIG devices',
   Shared: 'other pods share the GPUs by time slicing or MPS',
   OtherVendor: 'only NVIDIA GPUs are measured',
+  Sidecar: 'a sidecar has the GPUs, and the worker cannot measure them',
   OlderWorker: 'the last worker reported no readings',
   NoReading: 'a pod gets no readings from the driver',
 };

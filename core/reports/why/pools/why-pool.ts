@@ -11,7 +11,7 @@ import { describeCommand, doctorCommand, patchCommand, pluginCommand } from '../
 import { queuesByName } from '../object-indexes.ts';
 import { ejectionTroubles } from './ejected-pods.ts';
 import { expiredTaskTroubles } from './expired-tasks.ts';
-import { failingTaskTroubles } from './failing-tasks.ts';
+import { downSidecarTroubles, failingTaskTroubles } from './failing-tasks.ts';
 import { otherScalerCauses } from './other-scaler-cause.ts';
 import { withPredictions } from './pods-ahead.ts';
 import { slotsText, startingPodsCause } from './pool-capacity.ts';
@@ -78,8 +78,9 @@ function heldEtasHint({ spec, status }: ObservedPool, { queues = [] }: WhyContex
 
 /** This is no finding of `doctor`, because the app may choose the devices itself. */
 function perTaskHint({ metadata, spec: { accelerator, celery, concurrency = 1 } }: ObservedPool): Why | undefined {
-  if (accelerator === undefined || accelerator.perTask !== undefined || celery?.pool !== 'prefork') return undefined;
-  const { count, resource } = accelerator;
+  if (accelerator === undefined || celery?.pool !== 'prefork') return undefined;
+  const { count, resource, perTask, container } = accelerator;
+  if ((perTask ?? container) !== undefined) return undefined;
   if (concurrency === 1 || count % concurrency !== 0 || !/^(nvidia|amd)\.com\//.test(resource)) return undefined;
   return {
     sentence:
@@ -115,6 +116,7 @@ export function poolTroubles(pool: ObservedPool, context: WhyContext = {}): read
   const ofPods = own.length > 0 ? own : tooSmall(pool, context);
   return [
     ...failingTaskTroubles(pool),
+    ...downSidecarTroubles(pool),
     ...ejectionTroubles(pool),
     ...previousTemplateTroubles(pool),
     ...gpuTroubles(pool),

@@ -1,7 +1,12 @@
 // Translates a worker's attempt event (its report of a task's start or end) into an observation, the input of the
 // engine. These events reveal what the result backend does not: that a task has started, or that it ended without
 // storing a result.
-import { interruptedError, type AttemptEvent, type AttemptState } from '#core/tasks/attempts/attempt-event.ts';
+import {
+  interruptedError,
+  serverLostError,
+  type AttemptEvent,
+  type AttemptState,
+} from '#core/tasks/attempts/attempt-event.ts';
 import { stringifyJson, nullText } from '#core/base/json-text.ts';
 import { engineFailure, type Failure } from '../state/failure.ts';
 import type { Observation } from './observation.ts';
@@ -32,11 +37,11 @@ export function endsStep(event: AttemptEvent | undefined): boolean {
 }
 
 /**
- * Whether the task requeued itself in a stopping pod, or returned to its queue from a failed batch. Its `timeLimit`
- * must not count while it waits for another worker.
+ * Whether the task requeued itself in a stopping pod, has lost its server, or returned to its queue from a failed batch.
+ * Its `timeLimit` must not count while it waits for another worker.
  */
 export function wasInterrupted({ attempt, error, batch }: AttemptEvent): boolean {
-  return attempt === 'Requeued' && (error === interruptedError || batch?.isSplit === true);
+  return attempt === 'Requeued' && (error === interruptedError || error === serverLostError || batch?.isSplit === true);
 }
 
 /** Returns the observation for an attempt event, or undefined where the stored result says more. */

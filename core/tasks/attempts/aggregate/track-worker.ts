@@ -3,7 +3,7 @@
 // and attempts that were running when the worker restarted end as `Lost`.
 import { unknownCause, type DeathCause } from '#core/pools/death-cause.ts';
 import type { TaskAttemptState } from '#core/resources/queue-contents/task-attempt.ts';
-import { eventLimits, type AttemptEvent, type AttemptState } from '../attempt-event.ts';
+import { eventLimits, serverLostError, type AttemptEvent, type AttemptState } from '../attempt-event.ts';
 import { podNameOf, type AttemptEventBatch } from '../event-batch.ts';
 import { isNetworkError } from '../network-error.ts';
 import { memoryTrendOf, withMemoryOf, type MemoryHistory, type MemoryTrend } from './memory-history.ts';
@@ -186,7 +186,7 @@ class WorkerAttempts {
     for (const event of running ?? []) this.running.set(this.#keyOf(event), this.#begunAttemptOf(event));
     for (const event of notes) {
       if (event.attempt === 'Begun') this.running.set(this.#keyOf(event), this.#begunAttemptOf(event));
-      else this.#end(event, states[event.attempt], tracebacks);
+      else this.#end(event, event.error === serverLostError ? 'Lost' : states[event.attempt], tracebacks);
     }
     if (running === undefined) return;
     const end = { state: 'Unknown', endedAtMs: atMs, error: undefined, untilMs: undefined } as const;

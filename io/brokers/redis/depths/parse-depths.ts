@@ -2,6 +2,7 @@
 // write leases, so each field is validated, and an unreadable lease is skipped.
 import { defined } from '#core/base/defined.ts';
 import { parseGpuReport } from '#core/pools/gpu-report.ts';
+import { parseDownServer } from '#core/pools/server-checks.ts';
 import { refusalReport } from '#core/tasks/execution/refused-write.ts';
 import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
 import { maxBatchSize } from '#core/pools/scaling/batch-size.ts';
@@ -51,6 +52,7 @@ function parseLease(text: string): Omit<WorkerLease, 'podUid'> | undefined {
       ...clockOf(more),
       ...('replaced' in more ? defined({ replaced: replacementReportSchema.safeParse(more['replaced']).data }) : {}),
       ...defined({ gpu: parseGpuReport(more['gpu']), command: more['command'] }),
+      ...defined({ downServer: parseDownServer(more['downServer']) }),
     };
   } catch {
     return undefined;

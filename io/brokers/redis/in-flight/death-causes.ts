@@ -4,8 +4,9 @@
 import type { Redis } from 'ioredis';
 import { incarnationIn, type ContainerEnd } from '#core/pools/container-end.ts';
 import type { StoredDeathCause } from '#core/pools/death-cause.ts';
+import { serverStartNumber } from '#core/pools/server-checks.ts';
 import { writeBounded } from '../../../redis/full-redis.ts';
-import { KEPT_STARTS, type BrokerKeys } from '../../broker-keys.ts';
+import { DEATH_INVESTIGATION_SECONDS, KEPT_STARTS, type BrokerKeys } from '../../broker-keys.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
 
 /**
@@ -14,6 +15,14 @@ import { withBrokerErrors } from '../broker-errors.ts';
  */
 export const CAUSE_FIELD_PREFIX = 'cause:';
 const causeField = (n: number): string => `${CAUSE_FIELD_PREFIX}${n}`;
+
+/** A task that was lost with a server of its pod. */
+export interface ServerSuspect {
+  readonly death: string;
+  /** The death of which the task was a suspect so far. Its other suspects are cleared. */
+  readonly earlierDeath: string | undefined;
+  readonly cause: string;
+}
 
 /** Methods throw `BrokerUnavailable`. */
 export class DeathCauses {
@@ -43,6 +52,20 @@ export class DeathCauses {
       const write = end.untilMs === undefined ? 'HSETNX' : 'HSET';
       if (n !== undefined) await withBrokerErrors(writeBounded(this.#client, [[write, key, causeField(n), end.cause]]));
     }
+  }
+
+  /** Resolves to the name under which `read` finds the cause. */
+  async recordServerDeath(podUid: string, { death, earlierDeath = death, cause }: ServerSuspect): Promise<string> {
+    const { deaths } = this.#keys;
+    if (earlierDeath !== death) await withBrokerErrors(this.#client.hdel(deaths, earlierDeath));
+    await withBrokerErrors(
+      writeBounded(this.#client, [
+        ['HSET', this.#keys.workerStarts(podUid), causeField(serverStartNumber), cause],
+        ['HINCRBY', deaths, death, 1],
+        ['EXPIRE', deaths, DEATH_INVESTIGATION_SECONDS],
+      ]),
+    );
+    return `${podUid}.${serverStartNumber}`;
   }
 
   async read(incarnation: string): Promise<StoredDeathCause> {
