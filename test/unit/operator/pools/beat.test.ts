@@ -5,6 +5,7 @@ import { poolLabel } from '#core/resources/worker-pool/worker-labels.ts';
 import { workerPoolSpecSchema, type WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { judgeBeatSending, type BeatFacts } from '#operator/conditions/beat-sending.ts';
 import { withAttachedBeat, type Labels } from '#operator/desired/attached-beat.ts';
+import { withoutGpuContainers } from '#operator/desired/servers.ts';
 import { buildBeatDeployment } from '#operator/desired/beat-deployment.ts';
 import { built, commandOf, objectsOf, type Given } from './followed-pod.ts';
 
@@ -50,7 +51,8 @@ describe("the beat pod of a pool that runs its Deployment's own command", () => 
   function attached(given: Given, selectors: readonly Labels[] = []) {
     const all = { metadata: { labels }, ...given, spec: { celery: { beat: {} } } };
     const { desired } = built(all, buildBeatDeployment);
-    return withAttachedBeat(desired, objectsOf(all).pool, { selectors, isStandby: false }).spec.template;
+    const { pool } = objectsOf(all);
+    return withAttachedBeat(withoutGpuContainers(desired, pool.spec), pool, { selectors, isStandby: false }).spec.template;
   }
 
   test('keeps the command, CELERY_WORKER_BEAT and CELERY_WORKER_AUTOSCALE, and has no GPU in any container', () => {
