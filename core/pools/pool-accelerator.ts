@@ -21,8 +21,8 @@ interface PoolWithDevices {
 export function acceleratorOf({ spec, status }: PoolWithDevices): Accelerator | undefined {
   const { accelerator, sidecars } = spec;
   const others = sidecars ? gpusOfSidecars(sidecars, accelerator) : status?.workload?.sidecarAccelerator;
-  if (accelerator === undefined || others?.resource !== accelerator.resource) return accelerator ?? others;
-  return { ...accelerator, count: accelerator.count + others.count };
+  if (accelerator === undefined || others === undefined) return accelerator ?? others;
+  return others.resource === accelerator.resource ? { ...accelerator, count: accelerator.count + others.count } : accelerator;
 }
 
 /** Leaves out the sidecar that `accelerator` names. Of several kinds of GPU, only the first counts. */

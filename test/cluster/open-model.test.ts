@@ -124,7 +124,10 @@ test('no task fails when the server is killed in the middle of a run, and the sa
   await apply({ ...workflow, metadata: { name: 'killed' }, spec: { ...workflow.spec, map } });
   await expect.poll(poolStatus, patiently).toMatchObject({ slots: { busy: 4 } });
   await kubectl.run(['exec', pod, '-c', 'worker', '--', 'python', '-c', killServer]);
-  expect(await untilEnd('killed')).toMatchObject({ state: 'Succeeded', result: over.map(() => expect.any(String) as string) });
+  expect(await untilEnd('killed')).toMatchObject({
+    state: 'Succeeded',
+    result: over.map(() => expect.any(String) as string),
+  });
   await expect.poll(async () => (await plugin('tasks', '--state', 'lost')).stdout, patiently).toContain('a server of');
   expect((await plugin('tasks', '--state', 'failed')).stdout).not.toContain('tasks.answer');
   expect(await podNames()).toBe(pod);

@@ -19,7 +19,8 @@ async function portOf(server: Server): Promise<number> {
 }
 
 const answer: RequestListener = ({ url, headers }, response) => {
-  if (url !== '/silent') response.writeHead(url === '/private' && headers['x-key'] === 'k' ? 200 : Number(url?.slice(1)) || 401).end();
+  if (url !== '/silent')
+    response.writeHead(url === '/private' && headers['x-key'] === 'k' ? 200 : Number(url?.slice(1)) || 401).end();
 };
 
 /** The service `model` is SERVING, `loading` is NOT_SERVING, and any other is unknown. */
@@ -48,7 +49,9 @@ test('a TypeScript and a Celery worker judge HTTP, TCP and gRPC probes alike', a
     [{ grpc: { port: grpcPort } }, false],
     [{ grpc: { port } }, false],
   ] as const;
-  const checks = rows.map(([probe]) => serverCheckOf({ name: 'model', readinessProbe: { timeoutSeconds: 20, ...probe } } as never)!);
+  const checks = rows.map(([probe]) =>
+    serverCheckOf({ name: 'model', readinessProbe: { timeoutSeconds: 20, ...probe } } as never)!,
+  );
   const expected = rows.map(([, passes]) => passes);
   expect(await Promise.all(checks.map(passesProbe))).toEqual(expected);
   const source = `import json, sys

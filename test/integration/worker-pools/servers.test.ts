@@ -113,36 +113,39 @@ test.for<Setup>([
     { pool: 'prefork', broker: 'Redis', launch: { attached: true } },
     { pool: 'prefork', broker: 'Redis', launch: { release: '5.2.7' } },
   ),
-])('an input that kills the server of a $pool pod on $broker is poison, and its neighbours succeed (case %#)', async (setup) => {
-  const { server, worker, keys, send, untilLease, untilResult, resultOf } = await openLab(setup);
-  await send({ a: 'ask', poison: 'ask', b: 'ask_retrying', c: 'ask' });
-  await untilLease({ room: 0, downServer: { name: 'model', isStarting: true } });
+])(
+  'an input that kills the server of a $pool pod on $broker is poison, and its neighbours succeed (case %#)',
+  async (setup) => {
+    const { server, worker, keys, send, untilLease, untilResult, resultOf } = await openLab(setup);
+    await send({ a: 'ask', poison: 'ask', b: 'ask_retrying', c: 'ask' });
+    await untilLease({ room: 0, downServer: { name: 'model', isStarting: true } });
 
-  server.isHolding = true;
-  await server.start();
-  await expect.poll(() => server.prompts.toSorted(), patiently).toEqual(['a', 'b', 'c', 'poison']);
-  await send({ later: 'ask', invalid: 'ask' });
-  server.crash();
-  await untilLease({ room: 0, downServer: { name: 'model', refuses: true, isStarting: false } });
-  const stored = await Promise.all(['a', 'b', 'c', 'poison', 'later'].map(resultOf));
-  expect(JSON.stringify(stored)).not.toMatch(/FAILURE|RETRY/);
-
-  const losses = () => worker.output().match(/\[poison\] is lost|"taskId":"poison".*has lost its server/g);
-  for (const runs of [2, 3, 4]) {
+    server.isHolding = true;
     await server.start();
-    await expect.poll(losses, patiently).toHaveLength(runs);
-  }
-  await server.start();
-  const exc_message = [expect.stringMatching(/^server model went down: 3 workers died/) as string];
-  await untilResult('poison', { status: 'FAILURE', result: { exc_type: 'PoisonMessage', exc_message } });
-  for (const prompt of ['a', 'c', 'later']) await untilResult(prompt, { status: 'SUCCESS', result: prompt });
-  await untilResult('b', { status: 'SUCCESS', result: 'b after 0 retries' });
-  await untilResult('invalid', { status: 'FAILURE', traceback: expect.stringContaining('HTTP Error 400') as string });
-  const count = (prompt: string): number => server.prompts.filter((each) => each === prompt).length;
-  expect(['a', 'b', 'c', 'poison', 'later', 'invalid'].map(count)).toEqual([2, 2, 2, 4, 1, 1]);
-  expect(worker.output()).not.toMatch(/task_failure for (a|b|c|poison)\./);
-  expect(await keys.llen(new BrokerKeys('').deadLetters(`servers-${labs}`))).toBeGreaterThan(0);
-});
+    await expect.poll(() => server.prompts.toSorted(), patiently).toEqual(['a', 'b', 'c', 'poison']);
+    await send({ later: 'ask', invalid: 'ask' });
+    server.crash();
+    await untilLease({ room: 0, downServer: { name: 'model', refuses: true, isStarting: false } });
+    const stored = await Promise.all(['a', 'b', 'c', 'poison', 'later'].map(resultOf));
+    expect(JSON.stringify(stored)).not.toMatch(/FAILURE|RETRY/);
+
+    const losses = () => worker.output().match(/\[poison\] is lost|"taskId":"poison".*has lost its server/g);
+    for (const runs of [2, 3, 4]) {
+      await server.start();
+      await expect.poll(losses, patiently).toHaveLength(runs);
+    }
+    await server.start();
+    const exc_message = [expect.stringMatching(/^server model went down: 3 workers died/) as string];
+    await untilResult('poison', { status: 'FAILURE', result: { exc_type: 'PoisonMessage', exc_message } });
+    for (const prompt of ['a', 'c', 'later']) await untilResult(prompt, { status: 'SUCCESS', result: prompt });
+    await untilResult('b', { status: 'SUCCESS', result: 'b after 0 retries' });
+    await untilResult('invalid', { status: 'FAILURE', traceback: expect.stringContaining('HTTP Error 400') as string });
+    const count = (prompt: string): number => server.prompts.filter((each) => each === prompt).length;
+    expect(['a', 'b', 'c', 'poison', 'later', 'invalid'].map(count)).toEqual([2, 2, 2, 4, 1, 1]);
+    expect(worker.output()).not.toMatch(/task_failure for (a|b|c|poison)\./);
+    expect(await keys.llen(new BrokerKeys('').deadLetters(`servers-${labs}`))).toBeGreaterThan(0);
+  },
+);
 
 test.for<Setup>([
   { pool: 'prefork', broker: 'Redis' },

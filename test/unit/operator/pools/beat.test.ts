@@ -52,7 +52,8 @@ describe("the beat pod of a pool that runs its Deployment's own command", () => 
     const all = { metadata: { labels }, ...given, spec: { celery: { beat: {} } } };
     const { desired } = built(all, buildBeatDeployment);
     const { pool } = objectsOf(all);
-    return withAttachedBeat(withoutGpuContainers(desired, pool.spec), pool, { selectors, isStandby: false }).spec.template;
+    return withAttachedBeat(withoutGpuContainers(desired, pool.spec), pool, { selectors, isStandby: false }).spec
+      .template;
   }
 
   test('keeps the command, CELERY_WORKER_BEAT and CELERY_WORKER_AUTOSCALE, and has no GPU in any container', () => {

@@ -54,8 +54,20 @@ const output = 'it exited with code 1 (2 restarts); its last output was: CUDA ou
 
 test.each<[string, Given[], string, string, string]>([
   ['is still loading', [{ report: starting }], 'False', 'Progressing', '0 of 1'],
-  ['is down before the kubelet knows', [{ report: down }], 'False', 'ServerDown', 'refuses connections at 127.0.0.1:8000'],
-  ['fails its probe', [{ report: { ...down, refuses: false } }], 'False', 'ServerDown', 'server model is ready: it fails its probe'],
+  [
+    'is down before the kubelet knows',
+    [{ report: down }],
+    'False',
+    'ServerDown',
+    'refuses connections at 127.0.0.1:8000',
+  ],
+  [
+    'fails its probe',
+    [{ report: { ...down, refuses: false } }],
+    'False',
+    'ServerDown',
+    'server model is ready: it fails its probe',
+  ],
   ['has crashed beside a pod that works', [{ report: down, sidecar: crashed }, {}], 'True', 'ServerDown', output],
   ['has never started', [{ report: starting, sidecar: crashed }], 'False', 'SideContainerFailing', output],
   ['has never started, and holds up the worker', [{ sidecar: crashed }], 'False', 'SideContainerFailing', output],
@@ -92,9 +104,12 @@ test.each([
   ['had restarted long before', { lastState }, later, false],
   ['has never been down', {}, at, false],
   ['is an init container that has completed', completed, at, false],
-])('`why` suggests `neededSidecars` only for failures while a sidecar is down: it %s', (_, sidecar, lastFailedAt, isSuggested) => {
-  const recentFailures = { failed: 10, total: 10, task: 'ask', errorType: 'URLError', lastFailedAt };
-  const status = withDownSidecar({ recentFailures }, poolWith('gpu', {}) as WorkerPool, [podOf({ sidecar })]);
-  const said = JSON.stringify(whyPool(poolWith('gpu', { replicas: 1, readyReplicas: 1, ...status })));
-  expect(said.includes('while its sidecar model was down')).toBe(isSuggested);
-});
+])(
+  '`why` suggests `neededSidecars` only for failures while a sidecar is down: it %s',
+  (_, sidecar, lastFailedAt, isSuggested) => {
+    const recentFailures = { failed: 10, total: 10, task: 'ask', errorType: 'URLError', lastFailedAt };
+    const status = withDownSidecar({ recentFailures }, poolWith('gpu', {}) as WorkerPool, [podOf({ sidecar })]);
+    const said = JSON.stringify(whyPool(poolWith('gpu', { replicas: 1, readyReplicas: 1, ...status })));
+    expect(said.includes('while its sidecar model was down')).toBe(isSuggested);
+  },
+);
