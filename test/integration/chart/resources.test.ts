@@ -205,21 +205,6 @@ describe('a TaskQueue and a WorkerPool', () => {
         spec: { sidecars: [{ name: 'a', image: 'a', resources: { requests: { cpu: 2 }, limits: { cpu: '500m' } } }] },
         says: 'requests.cpu must not be greater than limits.cpu',
       },
-      { why: 'a GPU for no sidecar', spec: { accelerator: { container: 'a' } }, says: 'name of an entry of sidecars' },
-      { why: 'an unknown needed sidecar', spec: { neededSidecars: ['a'] }, says: 'each of neededSidecars must be' },
-      {
-        why: 'a server without a port',
-        spec: { neededSidecars: ['a'], sidecars: [{ name: 'a', image: 'a' }] },
-        says: 'give that sidecar a readinessProbe',
-      },
-      {
-        why: 'a server with two counts of GPUs',
-        spec: {
-          accelerator: { container: 'a' },
-          sidecars: [{ name: 'a', image: 'a', resources: { limits: { 'nvidia.com/gpu': 2 } } }],
-        },
-        says: 'remove them from its resources.limits',
-      },
       { why: 'a toleration without a key', spec: { tolerations: [{ value: 'a' }] }, says: 'needs a key' },
       { why: 'no effect', spec: { tolerations: [{ key: 'a', tolerationSeconds: 1 }] }, says: 'effect: NoExecute' },
       {

@@ -1,7 +1,7 @@
 // Both runtimes repeat a server's probe with the verdict that the kubelet would reach.
 import { once } from 'node:events';
 import { createServer as createHttpServer, type RequestListener } from 'node:http';
-import { createServer as createHttp2Server } from 'node:http2';
+import { createServer as createHttp2Server, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo, Server } from 'node:net';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -25,7 +25,7 @@ const answer: RequestListener = ({ url, headers }, response) => {
 
 /** The service `model` is SERVING, `loading` is NOT_SERVING, and any other is unknown. */
 const grpcServer = () =>
-  createHttp2Server().on('stream', (stream) => {
+  createHttp2Server().on('stream', (stream: ServerHttp2Stream) => {
     void buffer(stream.on('error', () => undefined)).then((request) => {
       const status = { model: 1, loading: 2 }[request.subarray(7).toString()];
       stream.respond({ ':status': 200, 'content-type': 'application/grpc' }, { endStream: status === undefined });
@@ -50,7 +50,7 @@ test('a TypeScript and a Celery worker judge HTTP, TCP and gRPC probes alike', a
     [{ grpc: { port } }, false],
   ] as const;
   const checks = rows.map(([probe]) =>
-    serverCheckOf({ name: 'model', readinessProbe: { timeoutSeconds: 20, ...probe } } as never)!,
+    serverCheckOf({ name: 'model', readinessProbe: { timeoutSeconds: 20, ...probe } })!,
   );
   const expected = rows.map(([, passes]) => passes);
   expect(await Promise.all(checks.map(passesProbe))).toEqual(expected);

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest';
 import { decidePoolSize } from '#core/pools/scaling/decide-pool-size.ts';
 import { whyPool } from '#core/reports/why/pools/why-pool.ts';
-import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
 import { judgePoolReady } from '#operator/conditions/pool-ready.ts';
 import type { PoolObservation } from '#operator/controllers/worker-pool/pool-observation.ts';
 import { withDownSidecar, withServerStates } from '#operator/controllers/worker-pool/pool-servers.ts';
@@ -28,7 +27,7 @@ function podOf({ sidecar }: Given, index = 0): Pod {
     initContainerStatuses: [{ name: 'model', state: running, ready: true, ...sidecar }],
     containerStatuses: [{ name: 'worker', state: running }],
   };
-  return { metadata: { name: `pod-${index}`, uid: String(index) }, status } as unknown as Pod;
+  return { metadata: { name: `pod-${index}`, uid: String(index) }, status };
 }
 
 function observe(given: readonly Given[], showResults = true): PoolObservation {
@@ -52,27 +51,26 @@ function readyOf({ pods }: PoolObservation) {
 const starting = { ...down, isStarting: true };
 const output = 'it exited with code 1 (2 restarts); its last output was: CUDA out of memory';
 
-test.each<[string, Given[], string, string, string]>([
-  ['is still loading', [{ report: starting }], 'False', 'Progressing', '0 of 1'],
+test.each<[string, Given[], string, string]>([
+  ['is still loading', [{ report: starting }], 'False Progressing', '0 of 1'],
   [
     'is down before the kubelet knows',
     [{ report: down }],
-    'False',
-    'ServerDown',
+    'False ServerDown',
     'refuses connections at 127.0.0.1:8000',
   ],
   [
     'fails its probe',
     [{ report: { ...down, refuses: false } }],
-    'False',
-    'ServerDown',
+    'False ServerDown',
     'server model is ready: it fails its probe',
   ],
-  ['has crashed beside a pod that works', [{ report: down, sidecar: crashed }, {}], 'True', 'ServerDown', output],
-  ['has never started', [{ report: starting, sidecar: crashed }], 'False', 'SideContainerFailing', output],
-  ['has never started, and holds up the worker', [{ sidecar: crashed }], 'False', 'SideContainerFailing', output],
-  ['is ready again', [{}], 'True', 'Ready', '1 pod is ready'],
-])('the condition Ready describes a server that %s', (_, pods, status, reason, message) => {
+  ['has crashed beside a pod that works', [{ report: down, sidecar: crashed }, {}], 'True ServerDown', output],
+  ['has never started', [{ report: starting, sidecar: crashed }], 'False SideContainerFailing', output],
+  ['has never started, and holds up the worker', [{ sidecar: crashed }], 'False SideContainerFailing', output],
+  ['is ready again', [{}], 'True Ready', '1 pod is ready'],
+])('the condition Ready describes a server that %s', (_, pods, verdict, message) => {
+  const [status, reason] = verdict.split(' ');
   expect(readyOf(observe(pods))).toMatchObject({ status, reason, message: expect.stringContaining(message) as string });
 });
 
@@ -108,7 +106,7 @@ test.each([
   '`why` suggests `neededSidecars` only for failures while a sidecar is down: it %s',
   (_, sidecar, lastFailedAt, isSuggested) => {
     const recentFailures = { failed: 10, total: 10, task: 'ask', errorType: 'URLError', lastFailedAt };
-    const status = withDownSidecar({ recentFailures }, poolWith('gpu', {}) as WorkerPool, [podOf({ sidecar })]);
+    const status = withDownSidecar({ recentFailures }, poolWith('gpu', {}), [podOf({ sidecar })]);
     const said = JSON.stringify(whyPool(poolWith('gpu', { replicas: 1, readyReplicas: 1, ...status })));
     expect(said.includes('while its sidecar model was down')).toBe(isSuggested);
   },
