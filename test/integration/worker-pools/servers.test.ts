@@ -76,12 +76,15 @@ async function openLab({ pool, broker, launch, isKeyed }: Setup) {
     if (task.result?.state === 'fail') console.log(worker.output());
     worker.child.kill('SIGKILL');
   });
+  // `worker.output()` has only the end.
+  const printed: Buffer[] = [];
+  for (const stream of [worker.child.stdout, worker.child.stderr]) stream?.on('data', (chunk: Buffer) => printed.push(chunk));
   const lease = async (): Promise<unknown> => JSON.parse((await keys.get(`arp:w:${name}.1`)) ?? '{}');
   const resultOf = async (id: string): Promise<unknown> =>
     JSON.parse((await resultKeysOf(connection).get(`celery-task-meta-${id}`)) ?? '{}');
   return {
     server,
-    worker,
+    output: () => Buffer.concat(printed).toString(),
     keys,
     resultOf,
     untilLease: (report: object) => expect.poll(lease, patiently).toMatchObject(report),
@@ -116,7 +119,7 @@ test.for<Setup>([
 ])(
   'an input that kills the server of a $pool pod on $broker is poison, and its neighbours succeed (case %#)',
   async (setup) => {
-    const { server, worker, keys, send, untilLease, untilResult, resultOf } = await openLab(setup);
+    const { server, output, keys, send, untilLease, untilResult, resultOf } = await openLab(setup);
     await send({ a: 'ask', poison: 'ask', b: 'ask_retrying', c: 'ask' });
     await untilLease({ room: 0, downServer: { name: 'model', isStarting: true } });
 
@@ -129,7 +132,7 @@ test.for<Setup>([
     const stored = await Promise.all(['a', 'b', 'c', 'poison', 'later'].map(resultOf));
     expect(JSON.stringify(stored)).not.toMatch(/FAILURE|RETRY/);
 
-    const losses = () => worker.output().match(/\[poison\] is lost|"taskId":"poison".*has lost its server/g);
+    const losses = () => output().match(/\[poison\] is lost|"taskId":"poison".*has lost its server/g);
     for (const runs of [2, 3, 4]) {
       await server.start();
       await expect.poll(losses, patiently).toHaveLength(runs);
@@ -142,7 +145,7 @@ test.for<Setup>([
     await untilResult('invalid', { status: 'FAILURE', traceback: expect.stringContaining('HTTP Error 400') as string });
     const count = (prompt: string): number => server.prompts.filter((each) => each === prompt).length;
     expect(['a', 'b', 'c', 'poison', 'later', 'invalid'].map(count)).toEqual([2, 2, 2, 4, 1, 1]);
-    expect(worker.output()).not.toMatch(/task_failure for (a|b|c|poison)\./);
+    expect(output()).not.toMatch(/task_failure for (a|b|c|poison)\./);
     expect(await keys.llen(new BrokerKeys('').deadLetters(`servers-${labs}`))).toBeGreaterThan(0);
   },
 );
