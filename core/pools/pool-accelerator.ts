@@ -22,7 +22,9 @@ export function acceleratorOf({ spec, status }: PoolWithDevices): Accelerator | 
   const { accelerator, sidecars } = spec;
   const others = sidecars ? gpusOfSidecars(sidecars, accelerator) : status?.workload?.sidecarAccelerator;
   if (accelerator === undefined || others === undefined) return accelerator ?? others;
-  return others.resource === accelerator.resource ? { ...accelerator, count: accelerator.count + others.count } : accelerator;
+  return others.resource === accelerator.resource
+    ? { ...accelerator, count: accelerator.count + others.count }
+    : accelerator;
 }
 
 /** Leaves out the sidecar that `accelerator` names. Of several kinds of GPU, only the first counts. */

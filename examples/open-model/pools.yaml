@@ -26,6 +26,6 @@ spec:
   sidecars:
     - name: model
       image: ghcr.io/ggml-org/llama.cpp:server
-      args: [--model, /models/model.gguf, --host, 0.0.0.0, --port, "8000", --parallel, "4", --ctx-size, "2048"]
+      args: [--model, /models/model.gguf, --host, 0.0.0.0, --port, '8000', --parallel, '4', --ctx-size, '2048']
       volumeMounts: [{ name: models, mountPath: /models }]
       readinessProbe: { httpGet: { path: /health, port: 8000 }, periodSeconds: 2, timeoutSeconds: 5 }

@@ -5,4 +5,4 @@ spec:
   defaultQueue: answers
   map:
     task: tasks.answer
-    over: ["What is the capital of France?", "What is the capital of Japan?", "What is the capital of Italy?"]
+    over: ['What is the capital of France?', 'What is the capital of Japan?', 'What is the capital of Italy?']

@@ -21,7 +21,10 @@ const withSidecar = (fields: object) => ({ sidecars: [{ name: 'model', image: 'm
 test.each([
   [named, 'accelerator.container must be the name of an entry of sidecars'],
   [{ neededSidecars: ['other'], ...withSidecar({ ports }) }, 'each of neededSidecars must be'],
-  [{ ...named, ...withSidecar({ readinessProbe: { exec: { command: ['true'] } } }) }, 'give that sidecar a readinessProbe'],
+  [
+    { ...named, ...withSidecar({ readinessProbe: { exec: { command: ['true'] } } }) },
+    'give that sidecar a readinessProbe',
+  ],
   [{ ...named, ...withSidecar({ ports, resources: { limits: { 'nvidia.com/gpu': 2 } } }) }, 'remove them from its'],
   [{ accelerator: { container: 'model', perTask: 1 }, ...withSidecar({ ports }) }, 'remove one of the two'],
 ])('a pool with %j is refused', async (fields, message) => {

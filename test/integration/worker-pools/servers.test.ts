@@ -78,7 +78,8 @@ async function openLab({ pool, broker, launch, isKeyed }: Setup) {
   });
   // `worker.output()` has only the end.
   const printed: Buffer[] = [];
-  for (const stream of [worker.child.stdout, worker.child.stderr]) stream?.on('data', (chunk: Buffer) => printed.push(chunk));
+  for (const stream of [worker.child.stdout, worker.child.stderr])
+    stream?.on('data', (chunk: Buffer) => printed.push(chunk));
   const lease = async (): Promise<unknown> => JSON.parse((await keys.get(`arp:w:${name}.1`)) ?? '{}');
   const resultOf = async (id: string): Promise<unknown> =>
     JSON.parse((await resultKeysOf(connection).get(`celery-task-meta-${id}`)) ?? '{}');

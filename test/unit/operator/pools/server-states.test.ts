@@ -53,12 +53,7 @@ const output = 'it exited with code 1 (2 restarts); its last output was: CUDA ou
 
 test.each<[string, Given[], string, string]>([
   ['is still loading', [{ report: starting }], 'False Progressing', '0 of 1'],
-  [
-    'is down before the kubelet knows',
-    [{ report: down }],
-    'False ServerDown',
-    'refuses connections at 127.0.0.1:8000',
-  ],
+  ['is down before the kubelet knows', [{ report: down }], 'False ServerDown', 'refuses connections at 127.0.0.1:8000'],
   [
     'fails its probe',
     [{ report: { ...down, refuses: false } }],
