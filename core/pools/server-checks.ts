@@ -56,3 +56,11 @@ export const serverStartNumber = 0;
 export function serverDeathCause(name: string): string {
   return `server ${name} went down`;
 }
+
+/** A task that was lost with a server of its pod. */
+export interface ServerSuspect {
+  readonly death: string;
+  /** The death of which the task was a suspect so far. Its other suspects are cleared. */
+  readonly earlierDeath: string | undefined;
+  readonly cause: string;
+}

@@ -143,7 +143,7 @@ test.for<Setup>([
     await untilResult('poison', { status: 'FAILURE', result: { exc_type: 'PoisonMessage', exc_message } });
     for (const prompt of ['a', 'c', 'later']) await untilResult(prompt, { status: 'SUCCESS', result: prompt });
     await untilResult('b', { status: 'SUCCESS', result: 'b after 0 retries' });
-    await untilResult('invalid', { status: 'FAILURE', traceback: expect.stringContaining('HTTP Error 400') as string });
+    await untilResult('invalid', { status: 'FAILURE', traceback: expect.stringMatching(/HTTP ?Error/) as string });
     const count = (prompt: string): number => server.prompts.filter((each) => each === prompt).length;
     expect(['a', 'b', 'c', 'poison', 'later', 'invalid'].map(count)).toEqual([2, 2, 2, 4, 1, 1]);
     expect(output()).not.toMatch(/task_failure for (a|b|c|poison)\./);

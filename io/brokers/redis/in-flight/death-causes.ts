@@ -4,7 +4,7 @@
 import type { Redis } from 'ioredis';
 import { incarnationIn, type ContainerEnd } from '#core/pools/container-end.ts';
 import type { StoredDeathCause } from '#core/pools/death-cause.ts';
-import { serverStartNumber } from '#core/pools/server-checks.ts';
+import { serverStartNumber, type ServerSuspect } from '#core/pools/server-checks.ts';
 import { writeBounded } from '../../../redis/full-redis.ts';
 import { DEATH_INVESTIGATION_SECONDS, KEPT_STARTS, type BrokerKeys } from '../../broker-keys.ts';
 import { withBrokerErrors } from '../broker-errors.ts';
@@ -15,14 +15,6 @@ import { withBrokerErrors } from '../broker-errors.ts';
  */
 export const CAUSE_FIELD_PREFIX = 'cause:';
 const causeField = (n: number): string => `${CAUSE_FIELD_PREFIX}${n}`;
-
-/** A task that was lost with a server of its pod. */
-export interface ServerSuspect {
-  readonly death: string;
-  /** The death of which the task was a suspect so far. Its other suspects are cleared. */
-  readonly earlierDeath: string | undefined;
-  readonly cause: string;
-}
 
 /** Methods throw `BrokerUnavailable`. */
 export class DeathCauses {
