@@ -8,7 +8,12 @@ import { buildConditions, formatConditionTime, type Verdict } from './condition-
 /** Helm gives up at `Stalled`, so a fault gets time to pass: the same apply may still bring a queue or a Secret. */
 const faultSettlesMs = 60_000;
 /** These faults last while a server of the same chart starts. They get Helm's default timeout, as in a Deployment. */
-const slowFaults: ReadonlySet<string> = new Set(['ConnectionNotReady', 'ContainerCrashing', 'SideContainerFailing']);
+const slowFaults: ReadonlySet<string> = new Set([
+  'ConnectionNotReady',
+  'ContainerCrashing',
+  'SideContainerFailing',
+  'ServerDown',
+]);
 const slowFaultSettlesMs = 300_000;
 
 /** Keeps a pool that was ready at zero `Ready` while its first pod starts, because kstatus waits for `Ready=False`. */

@@ -42,9 +42,15 @@ export function observeStartup(
   const unready = workers.filter(({ facts }) => !facts.isReady);
   return {
     pods: workers.map((worker) => factsOf(worker, showResults)),
-    startPhases: new Map(unready.map(({ pod, facts }) => [facts.name, startPhaseOf(pod, servers)])),
+    startPhases: new Map(unready.map((worker) => [worker.facts.name, phaseOf(worker, servers)])),
     ...((loading ?? error) === undefined ? {} : { startup: defined({ loading, error }) }),
   };
+}
+
+/** Kubernetes takes a server without a probe for ready, so only the worker knows that it waits for one. */
+function phaseOf({ pod, lease }: Worker, servers: readonly string[]): ReturnType<typeof startPhaseOf> {
+  const { downServer, isLoading } = { ...lease };
+  return downServer && !isLoading ? { phase: 'Server', container: downServer.name } : startPhaseOf(pod, servers);
 }
 
 function loadingOf({ pod, facts, lease }: Worker): readonly NonNullable<StartupStatus['loading']>[] {
