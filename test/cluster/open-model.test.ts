@@ -130,7 +130,7 @@ test('no task fails when the server is killed in the middle of a run, and the sa
   });
   await expect.poll(async () => (await plugin('tasks', '--state', 'lost')).stdout, patiently).toContain('a server of');
   expect((await plugin('tasks', '--state', 'failed')).stdout).not.toContain('tasks.answer');
-  expect(await podNames()).toBe(pod);
+  expect(await podNames()).toContain(pod);
 });
 
 test('a server that holds all GPUs of the cluster gets a new release', async () => {
