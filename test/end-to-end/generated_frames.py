@@ -146,7 +146,7 @@ class Frames(unittest.TestCase):
     def test_a_frame_without_columns_keeps_its_rows(self):
         self.assert_arrives_equal(pandas.DataFrame(index=range(3)))
 
-    def test_the_stream_is_plain_arrow_to_other_readers_and_frames_without_notes_open(self):
+    def test_the_stream_is_plain_arrow_to_other_readers_and_frames_without_extras_open(self):
         frame = pandas.DataFrame({'n': [1, 2]}, index=pandas.date_range('2026-01-01', periods=2))
         self.assertTrue(pyarrow.ipc.open_stream(binary.bytes_of_frame(frame)).read_pandas().equals(frame))
         table, sink = pyarrow.Table.from_pandas(frame), pyarrow.BufferOutputStream()

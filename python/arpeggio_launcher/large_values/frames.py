@@ -17,7 +17,7 @@ from typing import Any
 from .frame_cells import is_same, with_missing
 from .libraries import required
 
-NOTES_KEY = b'arpeggio'
+EXTRAS_KEY = b'arpeggio'
 
 
 def bytes_of_frame(value: Any) -> bytes:
@@ -35,13 +35,15 @@ def bytes_of_frame(value: Any) -> bytes:
         raise _explained(error, value) from None
     if not read.columns.equals(frame.columns):
         raise TypeError('pyarrow would change the column names of this frame; return its rename(columns=str)')
-    notes = {
+    extras = {
         'missing': _checked_objects(value, frame, table),
         'frequencies': [_frequency_of(labels) for labels in _labels_of(frame)],
         'names': frame.index.names if read.index.names != frame.index.names else None,
     }
-    sink, text = pyarrow.BufferOutputStream(), json.dumps(notes, default=_plain_name)
-    with pyarrow.ipc.new_stream(sink, table.schema.with_metadata({**table.schema.metadata, NOTES_KEY: text})) as writer:
+    sink, text = pyarrow.BufferOutputStream(), json.dumps(extras, default=_plain_name)
+    with pyarrow.ipc.new_stream(
+        sink, table.schema.with_metadata({**table.schema.metadata, EXTRAS_KEY: text})
+    ) as writer:
         writer.write_table(table)
     return bytes(sink.getvalue())
 
@@ -51,12 +53,12 @@ def frame_in(data: bytes | bytearray | memoryview, fields: dict[str, Any]) -> An
     required('pandas', what)
     table = required('pyarrow', what).ipc.open_stream(bytes(data)).read_all()
     frame = table.to_pandas(integer_object_nulls=True).copy()  # Columns that share Arrow's memory are read-only.
-    notes = json.loads(table.schema.metadata.get(NOTES_KEY, '{}'))  # Frames that 0.11.0 has stored have none.
-    for at, kinds in notes.get('missing', {}).items():
+    extras = json.loads(table.schema.metadata.get(EXTRAS_KEY, '{}'))  # Frames that 0.11.0 has stored have none.
+    for at, kinds in extras.get('missing', {}).items():
         _restore_objects(frame, int(at), _objects_in(table.column(int(at))), kinds)
-    if notes.get('names'):
-        frame.index.names = list(map(_name_of, notes['names']))
-    for labels, frequency in zip(_labels_of(frame), notes.get('frequencies', ())):
+    if extras.get('names'):
+        frame.index.names = list(map(_name_of, extras['names']))
+    for labels, frequency in zip(_labels_of(frame), extras.get('frequencies', ())):
         if frequency:
             with contextlib.suppress(ValueError):  # A level arrives without its unused labels, and so may have gaps.
                 labels.freq = _offset_of(frequency)
