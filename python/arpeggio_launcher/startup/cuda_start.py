@@ -44,8 +44,10 @@ class CudaStart:
         self._prefix = f'{pod.state_folder}/arpeggio-cuda-{pod.uid}'
 
     def record_use(self) -> None:
+        # An app may hide the devices from other libraries after it has started CUDA. CUDA would never start that way.
+        devices = os.environ.get(DEVICES_VARIABLE, '')
         with contextlib.suppress(OSError), open(self._own_path(), 'w') as file:
-            json.dump({name: value for name, value in os.environ.items() if name == DEVICES_VARIABLE}, file)
+            json.dump({} if devices in ('', '-1') else {DEVICES_VARIABLE: devices}, file)
         self._forget_at_healthy_exit()
 
     def is_awaited_by(self, index: int | None) -> bool:
