@@ -88,6 +88,23 @@ describe('a task whose result is found in the cache', () => {
     },
   );
 
+  test('stays under its task id in a map that ends the run, whose final result may be too large to read', async () => {
+    const { world, engine } = await opened();
+    const spec = { map: { task: 'embed', range: 40, cache } };
+    for (const name of ['a', 'b']) {
+      const driver = await world.start(engine, name, spec);
+      for (let left = name === 'a' ? 40 : 0; left > 0; left -= 1) {
+        await expect.poll(() => world.waiting.length).toBeGreaterThan(0);
+        await world.succeed(world.take(), 'v'.repeat(450_000));
+      }
+      await expect.poll(() => shown(driver).state).toBe('Succeeded');
+      const ids = Array.from({ length: 40 }, (_, member) =>
+        taskIdOf(driver.run.identity, { step: 1, member, attempt: 0 }),
+      );
+      expect((await world.results.read(ids)).filter(Boolean).length).toBe(40);
+    }
+  });
+
   test("uses the cached result only if that result is younger than the step's `ttl`", async () => {
     const { world, engine } = await opened();
     await world.start(engine, 'a', train);

@@ -183,7 +183,7 @@ function valueOf(taskId: string, found: StoredResult, ifGone?: string): unknown 
       throw new Unusable(
         ifGone ??
           `the result of task ${taskId} is no longer in the result backend, which keeps results for a day, and those ` +
-            'of a large map with cache not at all',
+            'of a large map with cache only if that map ends the run',
       );
     case 'TooLong':
       throw new Unusable(

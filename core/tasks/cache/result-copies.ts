@@ -3,6 +3,7 @@
 // Redis, and with every run from the cache once more.
 import type { JsonText } from '#core/base/json-text.ts';
 import type { TaskStep } from '#core/runs/canvas/plan.ts';
+import { finalTasks } from '#core/runs/canvas/read-values.ts';
 import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
 import { clientIdOf } from '#core/runs/workflow/publish/client-id.ts';
 import { enclosingMapOf, type ExpandedMaps } from '#core/runs/workflow/state/expanded-map.ts';
@@ -21,12 +22,16 @@ interface CachedResult {
   readonly result: JsonText;
 }
 
-/** Each member of a map has an equal share of the limit. A client's id gets its result from this copy. */
+/**
+ * Each member of a map has an equal share of the limit. A client's id gets its result from this copy. So do people if
+ * the map ends the run, because its final result may be too large to store.
+ */
 export function keepsCopy(
   { plan, state }: RunView,
   { at, step, member, result }: CachedResult,
   origin: keyof typeof maxBytesOfStep,
 ): boolean {
+  if (finalTasks(plan).steps.has(step.index)) return true;
   const members = membersAt(state.maps, at);
   if (members === 1 || clientIdOf(plan, { step: step.index, member }) !== undefined) return true;
   return result.length + overheadBytes <= maxBytesOfStep[origin] / members;
