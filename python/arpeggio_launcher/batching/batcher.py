@@ -49,8 +49,9 @@ class Batcher:
         # The waiting calls whose marks are not read yet.
         self._arrived: list[Request] = []
         self._running: set[RunningBatch] = set()
-        # By task, the size of a batch that has timed out. And the undecided calls that have started since.
-        self._timed_out: dict[str, int] = {}
+        # By task, the size of a batch that has timed out, and the largest size that was allowed then.
+        self._timed_out: dict[str, tuple[int, int]] = {}
+        # The undecided calls that have started since.
         self._alone: list[Request] = []
         self._awaits_slot = self._is_ticking = False
         # By the monotonic clock, when `_start_due` runs next.
@@ -98,7 +99,7 @@ class Batcher:
         is_timed = first.task.name in batch_load.reduced and not state_of(first).is_undecided
         if len(requests) > 1 or state_of(first).has_run_hooks or is_timed:
             with contextlib.suppress(OSError):
-                batch = RunningBatch(requests, self._on_end)
+                batch = RunningBatch(requests, self._on_end, parts.pod.state_folder)
         while not batch and len(requests) > 1:  # The disk is full.
             self._enqueue(requests[-1], key=requests.pop())
         if state_of(first).is_undecided:
@@ -239,7 +240,7 @@ class Batcher:
         seconds, size = self._ended_at - batch.began_at, len(batch.requests)
         batch_load.is_quick = seconds < SOON_SECONDS
         if batch.has_timed_out:
-            self._timed_out[task.name] = size
+            self._timed_out[task.name] = size, batch_load.size_of(task)
         elif not undecided and size >= batch_load.size_of(task) and seconds * 3 < (batch.limit or math.inf):
             self._timed_out.pop(task.name, None)
             batch_load.resize(task, size * 2)
@@ -290,8 +291,9 @@ class Batcher:
             return
         ended, self._alone = self._alone, []
         for request in ended:
-            size, attempt = self._timed_out.get(request.task.name), state_of(request).attempt
+            (size, allowed), attempt = self._timed_out.get(request.task.name, (0, 0)), state_of(request).attempt
             if size and attempt and attempt.event['attempt'] in ('Returned', 'Unstored'):
                 batch_load.resize(request.task, size // 2)
             elif size:
-                batch_load.resize(request.task, self._timed_out.pop(request.task.name))
+                self._timed_out.pop(request.task.name, None)
+                batch_load.resize(request.task, allowed)

@@ -10,6 +10,7 @@ import contextlib
 import os
 import pickle
 import tempfile
+import threading
 import time
 import traceback
 import weakref
@@ -18,6 +19,7 @@ from typing import Any, Callable
 from billiard.einfo import ExceptionInfo
 from celery.exceptions import TimeLimitExceeded
 from celery.platforms import signals
+from celery.worker import state
 from celery.worker.request import Request
 
 from ..consuming.batch_load import batch_load
@@ -35,8 +37,8 @@ OnEnd = Callable[['RunningBatch', 'list[tuple[Request, bool]]'], None]
 
 
 class RunningBatch:
-    def __init__(self, requests: list[Request], on_end: OnEnd) -> None:
-        """Raises OSError if no file can be created."""
+    def __init__(self, requests: list[Request], on_end: OnEnd, folder: str | None = None) -> None:
+        """Raises OSError if no file can be created in the folder."""
         self.requests = requests
         self.began_at = time.monotonic()
         # The shorter time limit, and whether a shared run has reached it.
@@ -47,7 +49,9 @@ class RunningBatch:
         # The call to which the job's time limit or death belongs.
         self._blamed: Request | None = None
         self._hard_limit = 0.0
-        file, self._path = tempfile.mkstemp(prefix='arpeggio-batch-')
+        # Except with prefork, the job may end while Celery's loop still concludes the calls that it has collected.
+        self._lock = threading.RLock()
+        file, self._path = tempfile.mkstemp(prefix='arpeggio-batch-', dir=folder)
         os.close(file)
         self._journal = Journal(self._path)
 
@@ -61,8 +65,12 @@ class RunningBatch:
             unsettled_requests.update(self.requests)
         (hard, soft), conf = first.time_limits, task.app.conf
         hard, soft = hard or task.time_limit, soft or task.soft_time_limit
-        # Up to Celery 5.6, only the pool reads these two settings.
-        limits = (hard or conf.task_time_limit, soft or conf.task_soft_time_limit)
+        # Only the pool knows the limits of the worker's command line, and up to Celery 5.6 those of the settings.
+        of_pool = getattr(pool, 'options', {})
+        limits = (
+            hard or of_pool.get('timeout') or conf.task_time_limit,
+            soft or of_pool.get('soft_timeout') or conf.task_soft_time_limit,
+        )
         self._hard_limit = limits[0] or 0
         self.limit = min(filter(None, limits), default=None) if enforces_limits else None
         messages = [(each.request_dict, each._payload[2]) for each in self.requests]
@@ -90,7 +98,7 @@ class RunningBatch:
                 each.arpeggio_conclusion.attempts.on_split(each)
         while self._journal.ends:
             # Another thread may take the last list, and an app's exception may not be readable here.
-            with contextlib.suppress(Exception):
+            with self._lock, contextlib.suppress(Exception):
                 for index, end, kept_log, is_own_run in pickle.loads(self._journal.ends.pop(0)):
                     request = self._release(index, is_own_run)
                     if request:
@@ -158,10 +166,13 @@ class RunningBatch:
             return
         with contextlib.suppress(OSError):
             journal.add('stop')
-        self.collect()
+        with self._lock:
+            self.collect()
         seconds = time.monotonic() - journal.stage_began_at
         self.has_timed_out = len(journal.stage) > 1 and bool(self.limit and seconds >= self.limit)
-        blamed = journal.stage[0] if len(journal.stage) == 1 and seconds >= blames_after else None
+        # A cold shutdown, or the cancel of any call, ends the job whichever call it runs.
+        is_stopped = state.should_terminate is not None or any(x.arpeggio_stopped_as for x in list(self._open.values()))
+        blamed = journal.stage[0] if len(journal.stage) == 1 and seconds >= blames_after and not is_stopped else None
         undecided = []
         for index, request in list(self._open.items()):
             if request.arpeggio_has_ended or request.arpeggio_stopped_as:

@@ -47,9 +47,11 @@ class BatchLoad:
     def resize(self, task: Task, size: int) -> None:
         if size < self.size_of(task):
             log(f'batches of {task.name} have at most {size} calls for now, because a larger one has timed out')
-        self.reduced[task.name] = self.sizes[task.name] = min(size, task.batch_size)
-        if size >= task.batch_size:
-            del self.reduced[task.name]
+        self.sizes[task.name] = min(size, task.batch_size)
+        if size < task.batch_size:
+            self.reduced[task.name] = size
+        else:
+            self.reduced.pop(task.name, None)
 
     def see(self, request: Request) -> None:
         if state_of(request).batch_key is None:
