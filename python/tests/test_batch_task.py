@@ -164,6 +164,18 @@ def test_the_hooks_of_a_call_keep_its_context_variables_and_the_attributes_of_it
     assert (results, seen) == ([5, 6], [('id-0', 5), ('id-1', 6)])
 
 
+def test_a_later_job_repeats_before_start_only_for_a_call_whose_request_it_has_changed():
+    journals = []
+
+    class Remembering(BatchTask):
+        def before_start(self, task_id, args, kwargs):
+            if args[0] == 5:
+                self.request.user = 'ada'
+
+    run_batch(lambda items: items, [5, 6], on_journal=journals.append, base=Remembering)
+    assert journals[0].begun == {1}
+
+
 def test_a_run_sees_the_variables_on_which_its_calls_agree_although_another_calls_hook_has_cleared_them():
     tenant = ContextVar('tenant')
 

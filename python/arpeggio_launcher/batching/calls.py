@@ -32,7 +32,8 @@ class Call:
     value: Any = UNKNOWN
     traceback: Any = None
     has_begun = False
-    # Whether its first hooks have left the arguments as they were sent, and whether `before_start` has set variables.
+    # Whether its first hooks have left the arguments as they were sent, and whether `before_start` has set variables
+    # or attributes of the request.
     has_sent_arguments = has_variables = False
     # What `before_start` has raised.
     refusal: Exception | None = None
@@ -85,7 +86,9 @@ class Call:
                 about = {'pid': os.getpid(), 'hostname': request.hostname}
                 task.backend.store_result(request.id, about, states.STARTED, request=request)
             if trace.task_has_custom(task, 'before_start'):
+                known = {*vars(Context), *vars(request)}
                 self.has_variables = variables.watch(lambda: task.before_start(request.id, self.args, self.kwargs))
+                self.has_variables |= any('arpeggio' not in name for name in vars(request).keys() - known)
         except Exception as error:
             self.refusal = error
 
