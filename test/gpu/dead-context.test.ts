@@ -64,12 +64,8 @@ describe('a task that leaves its CUDA context dead', () => {
   test.for(['prefork', 'solo'] as const)('fails no other call of its batch (%s)', async (pool, context) => {
     const { workflows, uid, notes } = await startGpuPod(redis.connection(), context, { pool });
     const group = [1, 2, 3, 5000].map((token) => ({ task: 'look_up_all', args: [token, uid] }));
-    const run = await workflows.start({ group });
-    if (pool === 'solo') {
-      await expect.poll(() => workflows.brokerKeys.get(`arp:i:${uid}`)).toBe('2');
-      expect(await workflows.requeueFromFirstWorker(uid)).toBe(4);
-    }
-    expect((await run.ended).states.slice(1)).toEqual(['Succeeded', 'Succeeded', 'Succeeded', 'Failed']);
+    // A solo worker requeues the calls itself before it restarts, so the test needs no operator.
+    expect((await workflows.run({ group })).states.slice(1)).toEqual(['Succeeded', 'Succeeded', 'Succeeded', 'Failed']);
     expect((await notes()).toSorted()).toEqual(['[1, 2, 3, 5000]', '[1]', '[2]', '[3]', '[5000]']);
   });
 
