@@ -178,7 +178,7 @@ test('a result without arrays is passed as JSON even if its step sets `binary`',
 
 test.each([
   { kind: 'objects', from: 'numpy', to: 'numpy', says: /EncodeError.*without pickle; return its tolist/ },
-  { kind: 'masked', from: 'numpy', to: 'numpy', says: /EncodeError.*MaskedArray cannot be stored without losing/ },
+  { kind: 'masked', from: 'numpy', to: 'numpy', says: /EncodeError.*masked array would lose its mask/ },
   { kind: 'dates', from: 'numpy', to: 'typescript', says: /ValueUnavailable.*M8.*JavaScript does not support/ },
   { kind: 'dates', from: 'numpy', to: 'old', says: /ValueUnavailable.*M8.*add numpy to the image/ },
   { kind: 'shared', from: 'storeless', to: 'numpy', says: /ValueNotStored.*add the values key/ },
