@@ -20,7 +20,7 @@ export const releases: readonly Release[] = [
   { commit: '6ff87cfa', version: '0.7.0', format: 7, earlierFormats: [3, 5] },
   { commit: 'ddd68182', version: '0.8.0', format: 8, earlierFormats: [3, 6, 7] },
   { commit: 'd634d11d', version: '0.9.0', format: 9, earlierFormats: [] },
-  { commit: '884d3a1e', version: '0.10.0', format: 10, earlierFormats: [1, 2, 3, 5, 6, 7, 8, 9] },
+  { commit: '884d3a1e', version: '0.10.0', format: 10, earlierFormats: [2, 9] },
   { commit: '4dc8a1e9', version: '0.11.0', format: 11, earlierFormats: [1, 2, 3, 5, 6, 7, 8, 9] },
 ];
 

@@ -46,7 +46,13 @@ const manifests = [
   // A worker process outside the cluster runs the tasks of the canvases.
   objectOf('WorkerPool', 'default', { queues: ['default'], image: 'none', replicas: 0 }),
   objectOf('WorkerPool', 'plain', { ...celery, image: 'shop:1' }),
-  objectOf('WorkerPool', 'shop', { ...celery, image: 'shop:1' }),
+  objectOf('WorkerPool', 'shop', {
+    ...celery,
+    image: 'shop:1',
+    sidecars: [{ name: 'model', image: 'model:1', ports: [{ containerPort: 8000 }] }],
+    accelerator: { container: 'model' },
+    neededSidecars: ['model'],
+  }),
   ...ofRuns,
 ];
 

@@ -137,9 +137,7 @@ describe.each(testedRecordings(5))('after an upgrade from Arpeggio $version', ({
     });
 
     test.each(
-      Object.entries({ ...unaided, ...(connection === 'split' && endingInCelery), chord: [[3, named('member')]] })
-        // In this recording the client has sent it to the queue of canvases, so it ends only with an operator.
-        .filter(([canvas]) => !(canvas === 'unseen' && commit === '884d3a1e')),
+      Object.entries({ ...unaided, ...(connection === 'split' && endingInCelery), chord: [[3, named('member')]] }),
     )('finish the canvas %s by sending each next step themselves', async (canvas, result) => {
       expect(await resultOf(connection, canvas)).toEqual(result);
     });
