@@ -13,7 +13,7 @@ export const maySplitHeader = 'arpeggio_may_split';
 export const gpuOutOfMemory: RegExp = new RegExp(
   [
     // PyTorch's allocator, and CUDA's own error as PyTorch, ONNX Runtime and CuPy report it.
-    '(CUDA|HIP|XPU|MPS backend|(CUDA|HIP)( driver)? error:|CUDA failure 2:|cudaErrorMemoryAllocation:) out of memory',
+    '(CUDA|HIP|XPU|MPS backend|(CUDA|HIP)( driver)? error:|CUDA failure 2:|cudaErrorMemoryAllocation:?) out of memory',
     // The same from CTranslate2, and so faster-whisper, from Triton and from PyCUDA.
     String.raw`(CUDA failed with error|\[CUDA\]:|cuMem\w+ failed:) out of memory`,
     // The names of the errors of the driver and of NVIDIA's libraries. cuDNN 9 has renamed its own.
@@ -23,6 +23,8 @@ export const gpuOutOfMemory: RegExp = new RegExp(
     // CuPy's allocator, JAX and TensorFlow.
     'Out of memory (allocating|while trying to allocate) [0-9]|OOM when allocating tensor',
     String.raw`failed to allocate memory\s+\[`,
+    // PaddlePaddle and faiss.
+    'Out of memory error on GPU|cudaMalloc error out of memory',
     // ONNX Runtime's arena, without and with `gpu_mem_limit`.
     'Failed to allocate memory for requested buffer|is smaller than requested bytes of',
   ].join('|'),

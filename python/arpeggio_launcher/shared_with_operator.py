@@ -351,7 +351,7 @@ GPU_SAMPLE_LIMITS = {
 DELETED_NAMESPACE_PATH = "/namespace-of-pod/"
 DELETED_NAMESPACE_ANSWER = "deleted"
 DELETED_NAMESPACE_SECONDS = 3
-GPU_OUT_OF_MEMORY = "(CUDA|HIP|XPU|MPS backend|(CUDA|HIP)( driver)? error:|CUDA failure 2:|cudaErrorMemoryAllocation:) out of memory|(CUDA failed with error|\\[CUDA\\]:|cuMem\\w+ failed:) out of memory|CUDA_ERROR_OUT_OF_MEMORY|CU[A-Z]+(_STATUS)?_ALLOC_FAILED|CUDNN_STATUS_INTERNAL_ERROR_DEVICE_ALLOCATION_FAILED|Allocation on device|NVML_SUCCESS == r INTERNAL ASSERT FAILED at .*CUDACachingAllocator|Out of memory (allocating|while trying to allocate) [0-9]|OOM when allocating tensor|failed to allocate memory\\s+\\[|Failed to allocate memory for requested buffer|is smaller than requested bytes of"
+GPU_OUT_OF_MEMORY = "(CUDA|HIP|XPU|MPS backend|(CUDA|HIP)( driver)? error:|CUDA failure 2:|cudaErrorMemoryAllocation:?) out of memory|(CUDA failed with error|\\[CUDA\\]:|cuMem\\w+ failed:) out of memory|CUDA_ERROR_OUT_OF_MEMORY|CU[A-Z]+(_STATUS)?_ALLOC_FAILED|CUDNN_STATUS_INTERNAL_ERROR_DEVICE_ALLOCATION_FAILED|Allocation on device|NVML_SUCCESS == r INTERNAL ASSERT FAILED at .*CUDACachingAllocator|Out of memory (allocating|while trying to allocate) [0-9]|OOM when allocating tensor|failed to allocate memory\\s+\\[|Out of memory error on GPU|cudaMalloc error out of memory|Failed to allocate memory for requested buffer|is smaller than requested bytes of"
 MAY_SPLIT_HEADER = "arpeggio_may_split"
 
 # The logs of attempts (core/tasks/logs/stored-log.ts). Their keys stand below the prefix of the results.

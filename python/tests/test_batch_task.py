@@ -6,6 +6,7 @@ from contextvars import ContextVar
 from copy import deepcopy
 from tempfile import TemporaryDirectory
 from types import SimpleNamespace
+from uuid import UUID
 
 import pytest
 from celery import Celery, _state, current_task, signals
@@ -182,16 +183,43 @@ def test_a_run_sees_the_variables_on_which_its_calls_agree_although_another_call
     class OfTenant(BatchTask):
         def before_start(self, task_id, args, kwargs):
             tenant.set(self.request.tenant)
-            session.tenant, session.call = self.request.tenant, task_id
+            session.tenant = UUID(int=len(self.request.tenant))
 
         def after_return(self, *_):
             vars(session).clear()
 
     def answering(items):
-        return [[tenant.get(), session.tenant, getattr(session, 'call', None)] for _ in dividing(items)]
+        return [[tenant.get(), session.tenant.int] for _ in dividing(items)]
 
-    results, _ = run_batch(answering, [1, 0, 1, 1], base=OfTenant)
-    assert results == [['a', 'a', 'id-0'], 'ZeroDivisionError', ['a', 'a', None], ['a', 'a', None]]
+    results, seen = run_batch(answering, [1, 0, 1, 1], base=OfTenant)
+    assert (results, seen[-1]) == ([['a', 1], 'ZeroDivisionError', ['a', 1], ['a', 1]], [1, 1])
+
+
+def test_calls_whose_before_start_sets_different_variables_share_no_run():
+    owner = ContextVar('owner', default=None)
+
+    class OfOwner(BatchTask):
+        def before_start(self, task_id, args, kwargs):
+            owner.set([args[0] % 2])
+
+    assert run_batch(lambda items: owner.get() * len(items), [1, 2, 3], base=OfOwner) == ([1, 0, 1], [[1, 3], [2]])
+
+
+def test_a_run_has_what_task_prerun_sets_also_if_the_receiver_skips_the_runs_own_signal():
+    def enter(task_id, task, **_):
+        if task_id:
+            session.shop = task.request.tenant
+
+    def leave(task_id, **_):
+        if task_id:
+            session.shop = None
+
+    with ExitStack() as undo:
+        for signal, receiver in ((signals.task_prerun, enter), (signals.task_postrun, leave)):
+            signal.connect(receiver)
+            undo.callback(signal.disconnect, receiver)
+        results, _ = run_batch(lambda items: [session.shop for _ in dividing(items)], [1, 0, 1, 1])
+    assert results == ['a', 'ZeroDivisionError', 'a', 'a']
 
 
 def test_calls_whose_hook_gives_them_different_arguments_share_no_run():

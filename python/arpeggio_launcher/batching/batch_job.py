@@ -7,6 +7,8 @@ in Celery's tracer. It writes them to the journal. If it is interrupted, `runnin
 from __future__ import annotations
 
 import contextlib
+import contextvars
+import functools
 import os
 import pickle
 import time
@@ -20,6 +22,8 @@ from ..kept_logs.capture import keeps_success
 from ..memory.failed_tasks import free_variables
 from ..memory.halves import Halves
 from ..memory.task_garbage import TaskScope
+from ..pod_status import log
+from .call_variables import agreed_by, assign, is_equal
 from .calls import Call, has_first_hooks, send_signal
 from .journal import Journal
 from .shared_runs import SharedRequest, SharedRuns
@@ -79,13 +83,12 @@ class BatchJob:
                 call.close()
 
     def _begin(self) -> list[list[Call]]:
-        """Returns the calls that their hooks accept, in groups that still have equal further arguments."""
+        """Returns the calls that their hooks accept, in groups that may share a run."""
         if self._order.has_begun or not has_first_hooks(self._task):
             for call in self._calls:
                 call.has_begun = self._order.has_begun
             return [self._calls]
-        unchanged: list[Call] = []
-        changed: list[Call] = []
+        groups: list[tuple[object, list[Call]]] = []
         for call in self._calls:
             if not self._enter([call]):
                 continue
@@ -98,20 +101,30 @@ class BatchJob:
             # Otherwise the hooks must run again in another job, which has only the message.
             if call.has_sent_arguments and not call.has_variables:
                 self._journal.add('begun', call.index)
-            (unchanged if call.has_sent_arguments else changed).append(call)
-        groups: dict[object, list[Call]] = {None: unchanged}
-        for call in changed:
-            key: object = call
+            effect = self._effect_of_hooks(call)
+            group = next((calls for each, calls in groups if is_equal(each, effect)), None)
+            if group is None:
+                groups.append((effect, [call]))
+            else:
+                group.append(call)
+        if len(groups) > 1:
+            self._journal.add('split')
+            _explain_groups(self._task.name)
+        return [calls for _, calls in groups]
+
+    def _effect_of_hooks(self, call: Call) -> object:
+        """Calls share a run only if this is equal, because the function may depend on it."""
+        further: object = None if call.has_sent_arguments else call
+        if further:
             with contextlib.suppress(Exception):
-                key = pickle.dumps(self._task.arpeggio_split(call.args, call.kwargs)[1:])
-            groups.setdefault(key, []).append(call)
-        return list(groups.values())
+                further = pickle.dumps(self._task.arpeggio_split(call.args, call.kwargs)[1:])
+        return further, call.variables and call.variables.of_before_start
 
     def _run_part(self, calls: list[Call]) -> bool:
         """Returns False if a shared run has decided nothing."""
         calls = self._enter(calls)
         if len(calls) > 1:
-            error = self._run_shared(calls)
+            error = _with_prerun_variables(calls, self._run_shared)
             if error is not None:
                 free_variables(error)
                 return False
@@ -129,7 +142,8 @@ class BatchJob:
             error = None
             with self._logging(calls):
                 try:
-                    values = _with_shared_variables(calls, self._runs.run, request, calls)
+                    assign(calls[0].variables.of_before_start if calls[0].variables else {})
+                    values = self._runs.run(request, calls)
                 except Exception as raised:
                     error = raised
                     outcome.update(retval=error, state=states.FAILURE)
@@ -214,7 +228,19 @@ class BatchJob:
             call.log += texts[0]
 
 
-def _with_shared_variables(calls: list[Call], run: Callable[..., list[Any]], *args: object) -> list[Any]:
-    """What `task_prerun` sets, the run's own signal has set again."""
-    own = [call.variables for call in calls if call.variables and call.has_variables]
-    return list(own[0].shared_with(own[1:]).run(run, *args)) if len(own) == len(calls) else run(*args)
+def _with_prerun_variables(calls: list[Call], run: Callable[[list[Call]], Any]) -> Any:
+    """The run's own `task_prerun` follows, but a receiver may skip that."""
+    shared = agreed_by([call.variables.of_prerun if call.variables else {} for call in calls])
+    if not (shared or calls[0].has_variables):
+        return run(calls)
+    context = contextvars.copy_context()
+    context.run(assign, shared)
+    return context.run(run, calls)
+
+
+@functools.lru_cache(maxsize=None)
+def _explain_groups(name: str) -> None:
+    log(
+        f'a batch of {name} is split, because its hooks give its calls different arguments, context variables or '
+        'thread-local attributes: keep what belongs to one call in attributes of self.request'
+    )

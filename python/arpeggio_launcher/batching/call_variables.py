@@ -5,60 +5,73 @@ The calls of a batch overlap in one thread, so another call's hooks may overwrit
 
 from __future__ import annotations
 
+import contextlib
 import contextvars
 import functools
 import gc
 import threading
-from typing import Any, Callable
+from typing import Any, Callable, Dict, NamedTuple
 
 UNSET = object()
-# By task, the attributes that its `before_start` has ever set, each by the identity of its object and its name.
-_attributes: dict[str, dict[tuple[int, str], object]] = {}
+# The values by their `ContextVar` or `Attribute`.
+Values = Dict[Any, object]
+
+
+class Attribute(NamedTuple):
+    owner: object
+    name: str
+
+    def get(self, default: object) -> object:
+        return vars(self.owner).get(self.name, default)
+
+    def set(self, value: object) -> None:
+        if value is UNSET:
+            vars(self.owner).pop(self.name, None)
+        else:
+            vars(self.owner)[self.name] = value
+
+
+# By task and hook, the attributes that it has ever set. Setting one to the value that it has leaves no trace.
+_attributes: dict[tuple[str, str], set[Attribute]] = {}
 
 
 class CallVariables:
-    def __init__(self, task_name: str) -> None:
+    def __init__(self) -> None:
         self._context = contextvars.copy_context()
-        self._owners = _attributes.setdefault(task_name, {})
-        self._values: dict[tuple[int, str], object] = {}
+        self.of_prerun: Values = {}
+        self.of_before_start: Values = {}
 
     def run(self, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-        for (owner, name), value in self._values.items():
-            attributes = vars(self._owners[owner, name])
-            if value is UNSET:
-                attributes.pop(name, None)
-            else:
-                attributes[name] = value
+        for values in (self.of_prerun, self.of_before_start):
+            assign({key: value for key, value in values.items() if isinstance(key, Attribute)})
         return self._context.run(function, *args, **kwargs)
 
-    def watch(self, hook: Callable[[], object]) -> bool:
-        """Call it within `run`. Returns whether the hook leaves variables, which no other process would have."""
-        variables, before = dict(self._context), [(each, dict(vars(each))) for each in _thread_locals()]
+    def watch(self, values: Values, name: tuple[str, str], hook: Callable[[], object]) -> None:
+        """Call it within `run`. Adds what the hook sets to `values`."""
+        variables, before = self._context.copy(), [(each, dict(vars(each))) for each in _thread_locals()]
         try:
             hook()
         finally:
+            known = _attributes.setdefault(name, set())
             for owner, old in before:
-                changed = [name for name, value in vars(owner).items() if old.get(name, UNSET) is not value]
-                self._owners.update({(id(owner), name): owner for name in changed})
-            self._values = {key: vars(owner).get(key[1], UNSET) for key, owner in list(self._owners.items())}
-        return bool(self._values) or any(variables.get(key, UNSET) is not x for key, x in self._context.items())
-
-    def shared_with(self, others: list[CallVariables]) -> CallVariables:
-        """The current variables, and those on which all these calls agree."""
-        shared = CallVariables('')
-        for variable, value in self._context.items():
-            if all(_is_equal(value, each._context.get(variable, UNSET)) for each in others):
-                shared._context.run(variable.set, value)
-        shared._owners = self._owners
-        for key, value in self._values.items():
-            is_shared = all(_is_equal(value, each._values.get(key, UNSET)) for each in others)
-            shared._values[key] = value if is_shared else UNSET
-        return shared
+                known.update(Attribute(owner, key) for key, x in vars(owner).items() if old.get(key, UNSET) is not x)
+            values.update({key: key.get(UNSET) for key in list(known)})
+            values.update({key: x for key, x in self._context.items() if variables.get(key, UNSET) is not x})
 
 
-def _is_equal(one: object, other: object) -> bool:
-    """The app's own `__eq__` could fail, or query a database."""
-    return one is other or (type(one) is type(other) and type(one) in (str, bytes, int, float) and one == other)
+def assign(values: Values) -> None:
+    for key, value in values.items():
+        key.set(value)
+
+
+def agreed_by(calls: list[Values]) -> Values:
+    return {key: x for key, x in calls[0].items() if all(is_equal(x, each.get(key, UNSET)) for each in calls)}
+
+
+def is_equal(one: object, other: object) -> bool:
+    with contextlib.suppress(Exception):  # The app's own `__eq__` may fail.
+        return one is other or (type(one) is type(other) and bool(one == other))
+    return False
 
 
 @functools.lru_cache(maxsize=None)

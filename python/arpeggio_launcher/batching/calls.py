@@ -7,6 +7,7 @@ and `close` sends that signal. The parts of a call share its `CallVariables`.
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 import pickle
 import time
@@ -50,7 +51,7 @@ class Call:
         self.began_ns, self.log = time.time_ns(), ''
 
     def begin(self) -> None:
-        sent, self.variables = None, CallVariables(self.task.name)
+        sent, self.variables = None, CallVariables()
         with contextlib.suppress(pickle.PickleError, TypeError, AttributeError):
             sent = copy_of((self.args, self.kwargs))
         self.has_begun = True
@@ -80,15 +81,18 @@ class Call:
 
     def _run_first_hooks(self, variables: CallVariables) -> None:
         task, request = self.task, self.request
-        trace.send_prerun(sender=task, task_id=request.id, task=task, args=self.args, kwargs=self.kwargs)
+        about = {'task_id': request.id, 'task': task, 'args': self.args, 'kwargs': self.kwargs}
+        variables.watch(variables.of_prerun, (task.name, 'prerun'), lambda: trace.send_prerun(sender=task, **about))
         try:
             if task.track_started and not task.ignore_result:
-                about = {'pid': os.getpid(), 'hostname': request.hostname}
-                task.backend.store_result(request.id, about, states.STARTED, request=request)
+                place = {'pid': os.getpid(), 'hostname': request.hostname}
+                task.backend.store_result(request.id, place, states.STARTED, request=request)
             if trace.task_has_custom(task, 'before_start'):
                 known = {*vars(Context), *vars(request)}
-                self.has_variables = variables.watch(lambda: task.before_start(request.id, self.args, self.kwargs))
-                self.has_variables |= any('arpeggio' not in name for name in vars(request).keys() - known)
+                hook = functools.partial(task.before_start, request.id, self.args, self.kwargs)
+                variables.watch(variables.of_before_start, (task.name, 'before_start'), hook)
+                has_attributes = any('arpeggio' not in name for name in vars(request).keys() - known)
+                self.has_variables = bool(variables.of_before_start) or has_attributes
         except Exception as error:
             self.refusal = error
 

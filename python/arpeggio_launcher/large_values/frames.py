@@ -45,7 +45,9 @@ def bytes_of_frame(value: Any) -> bytes:
         sink, table.schema.with_metadata({**table.schema.metadata, EXTRAS_KEY: text})
     ) as writer:
         writer.write_table(table)
-    return bytes(sink.getvalue())
+    data = bytes(sink.getvalue())
+    _check_labels(value, frame, data)
+    return data
 
 
 def frame_in(data: bytes | bytearray | memoryview, fields: dict[str, Any]) -> Any:
@@ -110,6 +112,23 @@ def _checked_objects(value: Any, frame: Any, table: Any) -> dict[int, str]:
         if categories is None and (at < width or len(levels) == 1):
             missing[at] = kinds[0] if len(set(kinds)) == 1 else ''.join(kinds)
     return missing
+
+
+def _check_labels(value: Any, frame: Any, data: bytes) -> None:
+    """pyarrow restores no extension type of categories or of an index, such as a time zone or nullable integers."""
+    width, arrived = len(frame.columns), None
+    for at, dtype in enumerate([*frame.dtypes, *(x.dtype for x in getattr(frame.index, 'levels', [frame.index]))]):
+        own = getattr(dtype, 'categories', dtype if at >= width and hasattr(dtype, 'numpy_dtype') else None)
+        own = getattr(own, 'dtype', own)
+        if own is None or isinstance(own, sys.modules['numpy'].dtype) or own.name in ('str', 'string'):
+            continue
+        try:
+            arrived = frame_in(data, {}) if arrived is None else arrived
+            sent, read = (_values_at(each, at).dropna().tolist() for each in (frame, arrived))
+        except Exception as error:
+            raise _refusal(value, at, f'cannot be stored by pyarrow ({error})') from None
+        if sent != read:
+            raise _refusal(value, at, f'has values that would change, because pyarrow does not restore {own}')
 
 
 def _restore_objects(frame: Any, at: int, cells: Any, kinds: str) -> None:
