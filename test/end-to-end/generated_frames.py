@@ -143,6 +143,14 @@ class Frames(unittest.TestCase):
         got = passed(pandas.DataFrame({'n': [1, 2]}, index)).index
         self.assertEqual((got.names, got.levels[1].freqstr), ([0, 1], 'MS'))
 
+    def test_categories_and_an_index_whose_extension_type_would_be_lost_are_refused(self):
+        days = pandas.date_range('2026-03-28', periods=2)
+        for categories in (days.tz_localize('Europe/Berlin'), days.to_period('D')):
+            with self.assertRaisesRegex(EncodeError, 'the column day'):
+                passed(pandas.DataFrame({'day': pandas.Categorical(categories)}))
+        with self.assertRaisesRegex(EncodeError, 'the index id'):
+            passed(pandas.DataFrame({'n': [1, 2]}, pandas.Index([2**60 + 1, None], dtype='Int64', name='id')))
+
     def test_a_frame_without_columns_keeps_its_rows(self):
         self.assert_arrives_equal(pandas.DataFrame(index=range(3)))
 
