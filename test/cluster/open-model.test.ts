@@ -143,7 +143,7 @@ test('a server that holds all GPUs of the cluster gets a new release', async () 
     const pods = () => kubectl.run(['get', 'pods', '-l', 'arpeggio.dev/pool', '-o', `jsonpath=${fields}`]);
     await expect.poll(pods, patiently).toMatch(new RegExp(`^${name}( 2)+$`));
   }
-  expect((await statusOf('workflows/second'))?.cost?.gpuSeconds).toBeGreaterThan(0);
+  expect((await statusOf('workflows/second'))?.cost?.gpuSeconds?.running).toBeGreaterThan(0);
   await expect.poll(poolStatus, patiently).toMatchObject({ gpuUse: { unknownBecause: 'Sidecar' } });
 });
 

@@ -55,6 +55,7 @@ test.each([
   ['only a worker of the previous release', { gpu: verified, release: 'earlier' }, 'Unverified', undefined],
   ['a worker without a report', {}, 'Unverified', 'NoReading'],
   ['an invalid report', { gpu: { reason: 7 } }, 'Unverified', 'NoReading'],
+  ['a GPU of a sidecar', { accelerator: { container: 'model' } }, 'Unverified', 'Sidecar'],
   ['a GPU of AMD', { accelerator: { resource: 'amd.com/gpu' } }, 'Unverified', 'OtherVendor'],
   [
     'an unhealthy GPU of AMD',
