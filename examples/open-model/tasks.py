@@ -6,6 +6,7 @@ import urllib.request
 from celery import Celery
 
 app = Celery('answers')
+app.conf.task_default_queue = 'answers'
 
 
 @app.task

@@ -158,7 +158,8 @@ const reportedFields = [
   'clockOffsetSeconds',
 ] as const;
 
-const nestedReportsOf = ({ gpu, command, replaced }: WorkerLease): string => JSON.stringify([gpu, command, replaced]);
+const nestedReportsOf = ({ gpu, command, replaced, downServer }: WorkerLease): string =>
+  JSON.stringify([gpu, command, replaced, downServer]);
 
 /** The pods whose workers report something new, and those that were cordoned or uncordoned. */
 export function changedPods(before: DepthReading | undefined, after: DepthReading): ReadonlySet<string> {
