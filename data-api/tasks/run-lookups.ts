@@ -8,7 +8,7 @@ import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import { pastWorkflowName } from '#core/queues/contents/show-past-workflow.ts';
 import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { runLookupSchema, type RunLookupFields } from '#core/resources/queue-contents/run-lookup.ts';
-import { forEachClientId } from '#core/runs/workflow/publish/client-id.ts';
+import { hasClientId } from '#core/runs/workflow/publish/client-id.ts';
 import type { CanvasRunGateway } from '../contents/canvas-run-gateway.ts';
 import { CanvasRuns } from '../contents/canvas-runs.ts';
 import type { HistoryDeps } from '../contents/history-stores.ts';
@@ -86,7 +86,7 @@ async function nameOfRun(sources: RunSources, namespace: string, run48: string):
   return undefined;
 }
 
-/** Only its canvas has the id of a step that no pool has started. Unfinished runs are searched first. */
+/** Only its canvas has the id of a group, or of a step that no pool has started. Unfinished runs are searched first. */
 async function searchCanvases(sources: RunSources, namespace: string, id: string): Promise<string | undefined> {
   const selection = { namespace, labels: [], fields: [], limit: MAX_SEARCHED_RUNS + 1, after: undefined };
   const { items, warnings } = await new CanvasRuns(sources.canvasRuns).list(selection);
@@ -99,13 +99,10 @@ async function searchCanvases(sources: RunSources, namespace: string, id: string
     .sort((one, other) => Number(one.hasEnded) - Number(other.hasEnded));
   const names = [...new Set(all.map(({ name }) => name))];
   for (const part of chunksOf(names.slice(0, MAX_SEARCHED_RUNS), OPEN_CONCURRENCY)) {
-    const matches: string[] = [];
     for (const opened of await Promise.all(part.map((name) => sources.runs.open({ namespace, name }, 'Same'))))
-      if (opened?.ok === true)
-        forEachClientId(opened.value.run.view.plan, (each) => each === id && matches.push(opened.value.run.workflow));
-    if (matches.length > 0) return matches[0];
+      if (opened?.ok === true && hasClientId(opened.value.run.view.plan, id)) return opened.value.run.workflow;
   }
-  const cut = `only ${MAX_SEARCHED_RUNS} runs were searched for steps that have not started`;
+  const cut = `only ${MAX_SEARCHED_RUNS} runs were searched for groups, and for steps that have not started`;
   const gap = names.length > MAX_SEARCHED_RUNS ? cut : warnings[0];
   if (gap !== undefined) throw unknownBecause(gap);
   return undefined;

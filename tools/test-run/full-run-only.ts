@@ -33,6 +33,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/dashboard-page/canvas-runs.test.ts': 'further browser passes',
   'test/integration/dashboard-page/compare-runs.test.ts': 'further browser passes',
   'test/integration/dashboard-page/dashboard-page.test.ts': 'further browser passes',
+  'test/integration/dashboard-page/following-up.test.ts': 'further browser passes',
   'test/integration/dashboard-page/forms-and-tables.test.ts': 'further browser passes',
   'test/integration/dashboard-page/page-states.test.ts': 'further browser passes',
   'test/integration/dashboard-page/job-page.test.ts': 'further browser passes',

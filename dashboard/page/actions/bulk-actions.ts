@@ -1,7 +1,7 @@
 // Combines the actions of several rows into bulk actions, which report their progress and can be retried for the rows
 // that failed.
 import { mapSettled } from '../connection/fan-out.ts';
-import { Problem, describeFailedAction } from '../connection/problem.ts';
+import { asProblem, Problem, describeFailedAction } from '../connection/problem.ts';
 import type { Action } from './action.ts';
 import { formatCount, formatCountOf } from '../text/counts.ts';
 
@@ -29,16 +29,20 @@ export function bulkActionsOf(actions: readonly RowAction[], noun: string): read
 
 /**
  * Returns a function that runs all the actions, and continues past those that fail. Calling it again retries only the
- * failed ones.
+ * failed ones. A row that no longer exists is no failure, because a retry cannot help.
  */
 export function createBulkRunner(actions: readonly Pick<RowAction, 'name' | 'run'>[], outcome: string): Action['run'] {
   let remaining = actions;
+  const gone: string[] = [];
   return async (report) => {
     let done = actions.length - remaining.length;
     const reportProgress = (): void => report?.(formatBulkProgress(done, actions.length));
     reportProgress();
-    const results = await mapSettled(remaining, async ({ run }) => {
-      await run();
+    const results = await mapSettled(remaining, async ({ name, run }) => {
+      await run().catch((error: unknown) => {
+        if (asProblem(error).kind !== 'Missing') throw error;
+        gone.push(name);
+      });
       done += 1;
       reportProgress();
     });
@@ -47,12 +51,16 @@ export function createBulkRunner(actions: readonly Pick<RowAction, 'name' | 'run
       return result?.status === 'rejected' ? [{ action, why: describeFailedAction(result.reason) }] : [];
     });
     remaining = failures.map(({ action }) => action);
-    if (remaining.length === 0) return outcome;
-    const lines = truncateList(failures.map(({ action, why }) => `${action.name}: ${why}`));
-    throw new Problem(
-      'Refused',
-      [`The action succeeded for ${actions.length - remaining.length} of ${actions.length}.`, ...lines].join('\n'),
-    );
+    if (remaining.length + gone.length === 0) return outcome;
+    const lines = [
+      `The action succeeded for ${actions.length - remaining.length - gone.length} of ${actions.length}.`,
+      ...(gone.length === 0
+        ? []
+        : [`Already gone, perhaps because somebody else was first: ${truncateList(gone).join(', ')}.`]),
+      ...truncateList(failures.map(({ action, why }) => `${action.name}: ${why}`)),
+    ];
+    if (remaining.length === 0) return lines.join(' ');
+    throw new Problem('Refused', lines.join('\n'));
   };
 }
 

@@ -1,5 +1,6 @@
 // Lists dead letters through the data API, and defines the actions that resend or drop them, singly or in bulk.
 import type { DeadLetterFields } from '#core/resources/queue-contents/dead-letter.ts';
+import { asProblem, Problem } from '../connection/problem.ts';
 import { dataPath, patch, request, readList, type ItemPage } from '../connection/request.ts';
 import { formatCount } from '../text/counts.ts';
 import { deadLettersCommand } from '../text/dead-letters-command.ts';
@@ -11,6 +12,11 @@ export type DeadLetterObject = DeadLetterFields & {
 };
 
 const errbacksNote = 'Its errbacks have run. If it succeeds now, what follows it runs too.';
+
+function explainIfGone(error: unknown): never {
+  if (asProblem(error).kind !== 'Missing') throw error;
+  throw new Problem('Missing', 'This dead letter no longer exists. Somebody else may have just sent or dropped it.');
+}
 
 /** The actions that resend and drop one dead letter. */
 export function deadLetterActions({
@@ -30,7 +36,7 @@ export function deadLetterActions({
       ...(send === 'force' && { question: `Send ${subject} again?`, note: errbacksNote, isDangerous: true }),
       command: `kubectl label deadletter ${name} -n ${namespace} send=${send}`,
       run: async () => {
-        await patch(path, { metadata: { labels: { send } } });
+        await patch(path, { metadata: { labels: { send } } }).catch(explainIfGone);
         return `Sent ${subject} to ${namespace}/${queue} again.`;
       },
     },
@@ -41,7 +47,7 @@ export function deadLetterActions({
       isDangerous: true,
       command: `kubectl delete deadletter ${name} -n ${namespace}`,
       run: async () => {
-        await request(path, { method: 'DELETE' });
+        await request(path, { method: 'DELETE' }).catch(explainIfGone);
         return `Dropped ${subject} from ${namespace}/${queue}.`;
       },
     },

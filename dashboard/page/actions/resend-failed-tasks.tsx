@@ -21,22 +21,20 @@ interface ResendFailedTasksProps {
   readonly namespace: string;
   readonly task?: string | undefined;
   readonly taskId?: string | undefined;
-  /** The queue of the task, if it is known. */
-  readonly queue?: string | undefined;
+  /** The TaskQueues from which the failed tasks came. */
+  readonly queues: readonly string[];
   /** The error of a failure group. Dead letters with a different error are ignored. */
   readonly error?: string;
 }
 
 /** Offers to resend the dead letter of one failed task, or all dead letters with a task name. */
-export function ResendFailedTasks({ namespace, task, taskId, queue, error }: ResendFailedTasksProps) {
+export function ResendFailedTasks({ namespace, task, taskId, queues, error }: ResendFailedTasksProps) {
   const mayChange = useMayChange('letters', namespace);
   const read = useRead(mayChange ? JSON.stringify([namespace, task, taskId]) : undefined, (signal) =>
     readAcrossNamespaces([namespace], () => readDeadLetters(namespace, { task, taskId }, signal)),
   );
-  const queues = useObservable(lists).queues?.filter(
-    (each) => each.namespace === namespace && (queue ?? each.name) === each.name,
-  );
-  const lacksSetting = queues?.every(({ keepsFailed }) => keepsFailed !== true) ?? false;
+  const own = useObservable(lists).queues?.filter((each) => each.namespace === namespace && queues.includes(each.name));
+  const lacksSetting = own?.every(({ keepsFailed }) => keepsFailed !== true) ?? false;
   if (read.result === undefined) return null;
   const offer = (known: readonly DeadLetterObject[]) => {
     const letters = known.filter(({ message }) => error === undefined || matchesErrorPattern(message, error));

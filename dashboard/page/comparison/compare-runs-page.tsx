@@ -15,11 +15,13 @@ import { ValueTableView } from './value-table-view.tsx';
 
 type Props = { readonly route: RouteOf<'compare'> };
 
+const REFRESH_MS = 10_000;
+
 export function CompareRunsPage({ route }: Props) {
   const { namespace, name } = route.parameters;
   const kind = route.parameters.kind === 'schedule' ? 'schedule' : 'template';
   const path = `${dataPath('pastworkflows', namespace)}?${new URLSearchParams(comparedRunsQuery(kind, name)).toString()}`;
-  const read = useRead(path, (signal) => readRunTable(path, signal));
+  const read = useRead(path, (signal) => readRunTable(path, signal), { everyMs: REFRESH_MS });
   const command = `kubectl arpeggio compare ${kind}/${name} -n ${namespace}`;
   return (
     <section className="page" aria-labelledby="title">

@@ -1,6 +1,6 @@
 // Shows a table of inputs and results, which the user sorts by a column. The URL's query has the order, so that a link
 // opens the same table.
-import { useMemo, type CSSProperties, type ReactNode } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type ReactNode } from 'react';
 import { sortValueRows, type ValueRow, type ValueTable } from '#core/reports/value-table.ts';
 import { hrefWithQuery, type Route } from '../address/routes.ts';
 import { StateLabel } from '../parts/state-icon.tsx';
@@ -35,6 +35,31 @@ function resultsFirst<Entry>({ columns }: ValueTable, entries: readonly Entry[])
   return [...entries.slice(inputCount), ...entries.slice(0, inputCount)];
 }
 
+/** The width of the hint "more →" at the right edge. */
+const HINT_WIDTH = 96;
+
+/**
+ * Scrolls the sorted column into view, and counts the columns of values that begin under the fixed first column. The
+ * visible rest of such a value would read as another number.
+ */
+function useSidewaysScroll(sorted: number) {
+  const frame = useRef<HTMLDivElement>(null);
+  const [coveredCount, setCoveredCount] = useState(0);
+  const boxesOf = (selector: string): readonly DOMRect[] =>
+    [...(frame.current?.querySelectorAll(selector) ?? [])].map((each) => each.getBoundingClientRect());
+  const measure = (): void => {
+    const [fixed, , ...values] = boxesOf('[role=columnheader]');
+    setCoveredCount(values.filter(({ left }) => left + 1 < (fixed?.right ?? 0)).length);
+  };
+  useLayoutEffect(() => {
+    const [body, fixed, column] = boxesOf('.table-body, .table-head .cell-label, [aria-sort]');
+    if (body === undefined || fixed === undefined || column === undefined) return;
+    const left = Math.min(Math.max(0, column.right + HINT_WIDTH - body.right), column.left - fixed.right);
+    frame.current?.querySelector('.table-body')?.scrollBy({ left });
+  }, [sorted]);
+  return { frame, coveredCount, measure };
+}
+
 /** In the query, `sort=NAME` puts the highest value first, and `order=ascending` the lowest. */
 export function ValueTableView({ label, route, table, first }: ValueTableViewProps) {
   const { sort, order } = route.query;
@@ -44,6 +69,8 @@ export function ValueTableView({ label, route, table, first }: ValueTableViewPro
     () => (sorted === -1 ? table.rows : sortValueRows(table, { column: sorted, isDescending })),
     [table, sorted, isDescending],
   );
+  const { frame, coveredCount, measure } = useSidewaysScroll(sorted);
+  const covered = resultsFirst(table, [...table.columns.keys()]).slice(0, coveredCount);
   const values = table.columns.map(({ name, side, isNumeric }, at): Column<ValueRow> => ({
     key: `${at} value-${side.toLowerCase()}${isNumeric ? ' value-number' : ''}`,
     title: name,
@@ -51,7 +78,7 @@ export function ValueTableView({ label, route, table, first }: ValueTableViewPro
       href: hrefWithQuery(route, { sort: name, order: at === sorted && isDescending ? 'ascending' : '' }),
       order: at === sorted ? (isDescending ? 'descending' : 'ascending') : undefined,
     },
-    cell: ({ cells }) => cells[at],
+    cell: ({ cells }) => <span className={covered.includes(at) ? 'covered' : undefined}>{cells[at]}</span>,
   }));
   const columns: readonly Column<ValueRow>[] = [
     { key: 'label', title: first.title, cell: first.cell },
@@ -65,7 +92,7 @@ export function ValueTableView({ label, route, table, first }: ValueTableViewPro
   } as CSSProperties;
   return (
     <>
-      <div className="task-list value-table" style={style}>
+      <div className="task-list value-table" style={style} ref={frame} onScrollCapture={measure}>
         <VirtualTable
           label={label}
           kind="values"

@@ -53,7 +53,7 @@ function Failure({ failure, reload }: { readonly failure: TaskFailure; readonly 
           ...(firstImage === undefined ? [] : [['First seen in image', firstImage] as const]),
         ]}
       />
-      <ResendFailedTasks namespace={namespace} task={task} error={error} />
+      <ResendFailedTasks namespace={namespace} task={task} error={error} queues={examples.map(({ queue }) => queue)} />
       <Traceback namespace={namespace} traceback={traceback} />
       {example === undefined ? null : (
         <AttemptOutput

@@ -32,7 +32,7 @@ export function OverviewPage() {
   );
 }
 
-function Overview({ rows: workflows, hasMore }: RunRows) {
+function Overview({ rows: workflows, hasMore, isLoading }: RunRows) {
   const liveLists = useObservable(lists);
   const isComplete = useContext(IsCompleteContext);
   const minute = useMinute();
@@ -42,7 +42,7 @@ function Overview({ rows: workflows, hasMore }: RunRows) {
     [liveLists, definitions, workflows, minute],
   );
   const { counts } = useMemo(() => filterWorkflows(workflows, { searchText: '' }), [workflows]);
-  const isLoaded = liveLists.queues !== undefined && liveLists.pools !== undefined;
+  const isLoaded = !isLoading && liveLists.pools !== undefined;
   return (
     <section className="page" aria-labelledby="title">
       <h1 id="title">Overview</h1>
@@ -56,7 +56,7 @@ function Overview({ rows: workflows, hasMore }: RunRows) {
         {runCategories.map((name) => (
           <li key={name}>
             <a href={pageHref('workflows', {}, { show: name })} className={`tile tile-${name}`}>
-              <strong>{formatCount(isComplete || counts[name] > 0 ? counts[name] : undefined)}</strong>{' '}
+              <strong>{formatCount(!isLoading && (isComplete || counts[name] > 0) ? counts[name] : undefined)}</strong>{' '}
               {runCategoryLabels[name].toLowerCase()}
             </a>
           </li>
@@ -72,7 +72,7 @@ function Overview({ rows: workflows, hasMore }: RunRows) {
 interface AttentionListProps {
   readonly troubles: readonly AttentionItem[];
   readonly definitions: Definitions | undefined;
-  /** Whether the queues and pools have arrived. */
+  /** Whether the runs, queues and pools have arrived. */
   readonly isLoaded: boolean;
 }
 
@@ -99,7 +99,7 @@ function AttentionList({ troubles, definitions, isLoaded }: AttentionListProps) 
         <DataWarnings warnings={unread} />
       </>
     );
-  if (!isLoaded) return <Loading what="queues and pools" />;
+  if (!isLoaded) return <Loading what="runs, queues and pools" />;
   if (definitions === undefined) return <Loading what="schedules and templates" />;
   if (isStatusOld)
     return (

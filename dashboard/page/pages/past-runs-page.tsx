@@ -21,6 +21,7 @@ import { GroupingChips, isGroupedByShape, ShapeTable } from '../workflow/shape-t
 import { RunCell } from '../parts/run-link.tsx';
 
 const periodLabels = { '24h': 'A day', '168h': 'A week', '': 'All that are kept' } as const;
+const REFRESH_MS = 10_000;
 const DEFAULT_PERIOD = '168h';
 const OLDER_RUNS_HINT = 'There may be older runs. To find them, add words to the filter, or a time such as until=48h.';
 
@@ -29,8 +30,10 @@ export function PastRunsPage({ route }: { readonly route: Route }) {
   const { q = '', since = DEFAULT_PERIOD } = route.query;
   const period = since === 'all' ? '' : since;
   const selector = pastRunSelectorOf(useDebounced(q), period);
-  const read = useRead(`past ${selector} ${namespaces.join(' ')}`, (signal) =>
-    readPastRuns(namespaces, selector, signal),
+  const read = useRead(
+    `past ${selector} ${namespaces.join(' ')}`,
+    (signal) => readPastRuns(namespaces, selector, signal),
+    { everyMs: REFRESH_MS },
   );
   return (
     <section className="page page-list" aria-labelledby="title">

@@ -127,6 +127,9 @@ function NextTasks({ namespace, name, seen }: QueueRow) {
             <span className="faint">{position}</span>
             <strong>{task}</strong>
             <code>
+              <a className="next-id" href={pageHref('tasks', {}, { namespace, id: taskId })}>
+                {taskId}
+              </a>
               {[args, kwargs].filter((text) => text !== undefined).join(' ')}
               {parked === undefined ? null : <span className="faint parked">waits {parkedText(parked)}</span>}
             </code>

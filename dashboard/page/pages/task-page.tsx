@@ -79,7 +79,9 @@ function AttemptActions({ attempt }: { readonly attempt: TaskAttempt }) {
   const { metadata, state, taskId, queue } = attempt;
   if (state === 'Running') return <RunningTask attempt={attempt} />;
   if (state === 'Scheduled') return <WaitingTaskSearch query={{ id: taskId, queue }} />;
-  return state === 'Failed' ? <ResendFailedTasks namespace={metadata.namespace} taskId={taskId} queue={queue} /> : null;
+  return state === 'Failed' ? (
+    <ResendFailedTasks namespace={metadata.namespace} taskId={taskId} queues={[queue]} />
+  ) : null;
 }
 
 function AttemptFacts({ attempt }: { readonly attempt: TaskAttempt }) {

@@ -4,6 +4,7 @@ import { useMemo, useState } from 'react';
 import { pageHref, hrefWithQuery, type Route, type Query } from '../address/routes.ts';
 import { replaceQuery } from '../address/use-route.ts';
 import { useDebounced } from '../connection/use-debounced.ts';
+import type { Remote } from '../connection/use-remote.ts';
 import { Notice } from '../parts/notice.tsx';
 import { SearchField } from '../parts/search-field.tsx';
 import { AttemptFilters } from '../tasks/attempt-filters.tsx';
@@ -36,8 +37,6 @@ function TaskList({ route }: { readonly route: Route }) {
   const { items, cutShort } = list.value ?? {};
   const attempts = useMemo(() => mergeAttempts(items ?? [], cutShort ?? []), [items, cutShort]);
   const id = debouncedSearch.trim();
-  // The list may have only other tasks, such as scan-420 for the id scan-42.
-  const mayBeId = attempts.some(({ task, taskId }) => taskId === id || (taskId.includes(id) && !task.includes(id)));
   const hasMore = (cutShort ?? []).length > 0;
   return (
     <section className="page page-list" aria-labelledby="title">
@@ -52,7 +51,7 @@ function TaskList({ route }: { readonly route: Route }) {
       </header>
       <AttemptFilters route={route} attempts={attempts} />
       <WaitingTaskSearch query={{ ...route.query, q: debouncedSearch }} onFound={setWaiting} />
-      {mayBeId ? <JobLink id={id} /> : null}
+      {mayBeId(id, attempts, list) ? <JobLink id={id} /> : null}
       <Loaded read={list} what="tasks" command="kubectl arpeggio tasks -A">
         {() =>
           attempts.length === 0 ? (
@@ -69,10 +68,17 @@ function TaskList({ route }: { readonly route: Route }) {
   );
 }
 
+/** A user who may not list attempts may still read the run that has this id. */
+function mayBeId(text: string, attempts: readonly TaskAttempt[], { result }: Remote<unknown>): boolean {
+  if (result?.state === 'Failed') return text !== '';
+  // The list may have only other tasks, such as scan-420 for the id scan-42.
+  return attempts.some(({ task, taskId }) => taskId === text || (taskId.includes(text) && !task.includes(text)));
+}
+
 function NoTasks({ query, isWaiting }: { readonly query: Query; readonly isWaiting: boolean }) {
   const { state = '', q = '', task, queue, pool, pod, until } = query;
   const id = q.trim();
-  const mayBeId = id !== '';
+  const hasText = id !== '';
   const notice = isWaiting ? null : (
     <Notice title="No such task is recorded">
       <p>
@@ -81,7 +87,7 @@ function NoTasks({ query, isWaiting }: { readonly query: Query; readonly isWaiti
           : 'The workers of WorkerPools record each task that they start. A search by name or id also includes ' +
             'the tasks that are waiting in queues. A task that was dropped from a queue is found only by its id.'}
       </p>
-      {mayBeId ? (
+      {hasText ? (
         <p>
           <a href={pageHref('tasks', {}, { id })}>Look for this id among the results</a>, which also cover tasks of
           workers outside WorkerPools.
@@ -91,7 +97,7 @@ function NoTasks({ query, isWaiting }: { readonly query: Query; readonly isWaiti
   );
   // With a filter, an empty list does not prove that the task has no attempts.
   const isFiltered = [state, task, queue, pool, pod, until].some(Boolean);
-  if (!mayBeId || isFiltered) return notice;
+  if (!hasText || isFiltered) return notice;
   return (
     <StoredResultOrFallback id={id}>
       <JobLink id={id}>{notice}</JobLink>

@@ -10,7 +10,7 @@ import { Loaded } from '../parts/loaded.tsx';
 import { RelativeTime } from '../parts/relative-time.tsx';
 import { CopyCommand } from '../parts/copy-command.tsx';
 import { FilterChip } from '../parts/filter-chip.tsx';
-import { Notice } from '../parts/notice.tsx';
+import { Loading, Notice } from '../parts/notice.tsx';
 import { ProgressBar } from '../parts/progress-bar.tsx';
 import { SearchField } from '../parts/search-field.tsx';
 import { StateLabel } from '../parts/state-icon.tsx';
@@ -66,15 +66,20 @@ export function WorkflowsPage({ route }: { readonly route: Route }) {
         />
       </header>
       <div className="list-filters">
-        <CategoryTabs {...{ route, standing, isKnown }} counts={found.counts} />
+        <CategoryTabs
+          {...{ route, standing, isKnown }}
+          counts={read.value?.isLoading === false ? found.counts : undefined}
+        />
         <GroupingChips route={route} />
       </div>
       <FilterChip route={route} name="schedule" />
+      <PastRunsOfSchedule {...route} />
       <Loaded read={read} what="workflows">
         {(all) =>
           found.rows.length === 0 ? (
             <NoWorkflows
-              isFiltered={all.rows.length > 0 || searchText !== '' || standing !== undefined}
+              isFiltered={all.rows.length > 0 || searchText !== '' || (standing ?? schedule) !== undefined}
+              isLoading={all.isLoading}
               route={route}
             />
           ) : isGroupedByShape(route) ? (
@@ -104,16 +109,17 @@ const keyOf = ({ uid }: WorkflowRow): string => uid;
 interface CategoryTabsProps {
   readonly route: Route;
   readonly standing: RunCategory | undefined;
-  readonly counts: Readonly<Record<RunCategory, number>>;
+  /** Undefined while runs are loading. */
+  readonly counts: Readonly<Record<RunCategory, number>> | undefined;
   /** Whether all runs could be read. Otherwise a count of zero is shown as unknown. */
   readonly isKnown: boolean;
 }
 
 function CategoryTabs({ route, standing, counts, isKnown }: CategoryTabsProps) {
-  const all = runCategories.reduce((sum, name) => sum + counts[name], 0);
+  const all = counts && runCategories.reduce((sum, name) => sum + counts[name], 0);
   const tabs = [
     { name: '', word: 'All', count: all },
-    ...runCategories.map((name) => ({ name, word: runCategoryLabels[name], count: counts[name] })),
+    ...runCategories.map((name) => ({ name, word: runCategoryLabels[name], count: counts?.[name] })),
   ];
   return (
     <nav className="chips" aria-label="States">
@@ -124,7 +130,7 @@ function CategoryTabs({ route, standing, counts, isKnown }: CategoryTabsProps) {
           aria-current={(standing ?? '') === name ? 'true' : undefined}
           className={`chip chip-${name === '' ? 'all' : name}`}
         >
-          {word} <span className="count">{formatCount(isKnown || count > 0 ? count : undefined)}</span>
+          {word} <span className="count">{formatCount(isKnown || count !== 0 ? count : undefined)}</span>
         </a>
       ))}
     </nav>
@@ -159,7 +165,25 @@ function FailedCount({ failed }: WorkflowRow) {
   return failed === 0 ? null : <span className="tone-bad">{failed.toLocaleString('en')} failed </span>;
 }
 
-function NoWorkflows({ isFiltered, route }: { readonly isFiltered: boolean; readonly route: Route }) {
+/** A schedule deletes its older Workflows, and the history still has their runs. */
+function PastRunsOfSchedule({ query: { schedule, namespace = '' } }: Route) {
+  if (schedule === undefined) return null;
+  const href = pageHref('pastRuns', {}, { namespace, q: `schedule=${schedule}`, since: 'all' });
+  return (
+    <p className="faint">
+      Runs whose Workflow was deleted are among <a href={href}>the past runs of this schedule</a>.
+    </p>
+  );
+}
+
+interface NoWorkflowsProps {
+  readonly isFiltered: boolean;
+  readonly isLoading: boolean;
+  readonly route: Route;
+}
+
+function NoWorkflows({ isFiltered, isLoading, route }: NoWorkflowsProps) {
+  if (isLoading) return <Loading what="workflows" />;
   if (isFiltered)
     return (
       <RunOfTask id={route.query['q'] ?? ''}>

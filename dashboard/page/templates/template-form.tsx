@@ -18,7 +18,7 @@ import { parametersOf } from './template-accessors.ts';
 
 export function TemplateForm({ template }: { readonly template: WorkflowTemplate }) {
   const parameters = parametersOf(template);
-  const [edits, setEdits] = useState<FieldEdits>(new Map());
+  const [edits, setEdits] = useFieldEdits();
   const [stage, setStage] = useState<'Typing' | 'Tried' | 'Sending'>('Typing');
   const [submitError, setSubmitError] = useState('');
   const mayRun = useMayChange('newWorkflows', template.metadata.namespace);
@@ -104,6 +104,11 @@ export function ParameterField({ parameter, text, problem, change }: ParameterFi
           {name} {problem}
         </p>
       )}
+      {problem !== undefined && text === undefined && isFreeText(parameter) ? (
+        <button type="button" onClick={() => change('')}>
+          Use an empty text
+        </button>
+      ) : null}
     </div>
   );
 }
@@ -143,6 +148,18 @@ function submitSingleLine(event: KeyboardEvent<HTMLTextAreaElement>): void {
 /** The text of each field that the user has edited, by parameter name. */
 type FieldEdits = ReadonlyMap<string, string>;
 
+/** The browser's history entry keeps the edits, so that Back restores them and a new visit begins with the defaults. */
+function useFieldEdits(): readonly [FieldEdits, (edits: FieldEdits) => void] {
+  const [edits, setEdits] = useState(() =>
+    history.state instanceof Map ? (history.state as FieldEdits) : new Map<string, string>(),
+  );
+  const change = (next: FieldEdits): void => {
+    setEdits(next);
+    history.replaceState(next, '');
+  };
+  return [edits, change];
+}
+
 /** The text of a field. A field that the user has not edited shows the default. */
 function fieldTextOf({ name, default: defaultValue }: Parameter, edits: FieldEdits): string | undefined {
   return edits.get(name) ?? (defaultValue === undefined ? undefined : textOfValue(defaultValue));
@@ -153,9 +170,14 @@ function overriddenParameters(parameters: readonly Parameter[], edits: FieldEdit
   return parameters.filter((each) => fieldTextOf(each, edits) !== fieldTextOf(each, new Map()));
 }
 
+function isFreeText({ type, enum: choices }: Parameter): boolean {
+  return type === 'string' && choices === undefined;
+}
+
 function validateField(parameter: Parameter, edits: FieldEdits): string | undefined {
   const text = fieldTextOf(parameter, edits);
-  const isBlank = text === '' && parameter.default === undefined && parameter.enum === undefined;
+  const isBlank =
+    text === '' && parameter.default === undefined && parameter.enum === undefined && !isFreeText(parameter);
   if (text === undefined || isBlank) return 'needs a value';
   const value = valueOfText(parameter, text);
   const isJson = parameter.type === 'array' || parameter.type === 'object';

@@ -25,6 +25,8 @@ const REFRESH_MS = 3_000;
 export interface RunRows {
   readonly rows: readonly WorkflowRow[];
   readonly hasMore: boolean;
+  /** True until the CanvasRuns have arrived. The Workflows can be shown meanwhile, but prove no count. */
+  readonly isLoading: boolean;
 }
 
 /**
@@ -42,14 +44,14 @@ export function useRunRows(searchText: string): Remote<RunRows> {
     (signal) => readAcrossNamespaces(namespaces, (namespace) => readRows(namespace, selectors, signal)),
     { everyMs: REFRESH_MS },
   );
-  const rows = useMemo(() => withCanvasRuns(workflows ?? [], value?.items ?? []), [workflows, value]);
+  const { items, cutShort = [] } = value ?? {};
+  const rows = useMemo(() => withCanvasRuns(workflows ?? [], items ?? []), [workflows, items]);
   const missing = missingFrom(result).map(
     (why) => `Runs without a Workflow object (CanvasRuns) may be missing: ${why}`,
   );
   if (live === undefined || 'error' in live) return remoteOf<RunRows>(live);
-  return remoteOf(
-    readResultOf({ rows, hasMore: (value?.cutShort.length ?? 0) > 0 }, [...missingFrom(live), ...missing]),
-  );
+  const isLoading = queues === undefined || (key !== undefined && result === undefined);
+  return remoteOf(readResultOf({ rows, hasMore: cutShort.length > 0, isLoading }, [...missingFrom(live), ...missing]));
 }
 
 async function readRows(

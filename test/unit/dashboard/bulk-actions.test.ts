@@ -75,6 +75,14 @@ test('a bulk action in the dashboard continues after one row fails, and a retry 
   expect(ran).toEqual(['a', 'b', 'c', 'b']);
 });
 
+test('a bulk action in the dashboard reports a row that no longer exists, and does not offer to retry it', async () => {
+  const gone = { name: 'b', run: () => Promise.reject(new Problem('Missing', 'workflows "b" not found')) };
+  const runAll = createBulkRunner([{ name: 'a', run: () => Promise.resolve('') }, gone], 'All are done.');
+  expect(await runAll()).toBe(
+    'The action succeeded for 1 of 2. Already gone, perhaps because somebody else was first: b.',
+  );
+});
+
 test('docs/watch/access.md explains the view role in the same words as the dashboard', () => {
   const text = readFileSync(new URL('../../../docs/watch/access.md', import.meta.url), 'utf8');
   expect(text.replaceAll('`', '').replaceAll('\n', ' ')).toContain(viewRoleExplanation);

@@ -1,6 +1,7 @@
 // Reads the client ids of a sent canvas: the task ids that the Celery client chose, and under which it expects the
 // results.
 import { decodeTaskId } from '#core/base/task-id.ts';
+import { decodeString } from '#core/celery/signature.ts';
 import { sentMessageOf, type Plan, type TaskStep } from '#core/runs/canvas/plan.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import type { Slot } from '../state/slots.ts';
@@ -25,6 +26,16 @@ export function forEachClientId(plan: Plan, visit: (id: string, step: TaskStep, 
       if (id !== undefined) visit(id, step, member);
     }
   }
+}
+
+/** Whether the client chose this id for a task or for a group. The last task of each member has the group's id. */
+export function hasClientId(plan: Plan, id: string): boolean {
+  let isFound = false;
+  forEachClientId(plan, (each, step, member) => {
+    const group = sentMessageOf(plan, { step: step.index, member })?.headers?.['group'];
+    isFound ||= each === id || (group !== undefined && decodeString(group) === id);
+  });
+  return isFound;
 }
 
 /**

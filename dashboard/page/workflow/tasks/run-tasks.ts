@@ -7,6 +7,7 @@ import type { RunTask } from './run-task.ts';
 export interface RunTaskQuery {
   readonly namespace: string;
   readonly workflow: string;
+  /** A key of `statesByFilter`, or a single state. */
   readonly state?: string | undefined;
   /** Restricts the list to the tasks of one step, such as the members of a map. */
   readonly path?: string | undefined;
@@ -15,6 +16,18 @@ export interface RunTaskQuery {
   readonly hasAllPasses?: boolean;
   readonly limit: number;
 }
+
+/** The states that each filter selects. Every state of a task belongs to one, and `Failed` has all that count as failed. */
+export const statesByFilter: ReadonlyMap<string, readonly string[]> = new Map([
+  ['Failed', ['Failed', 'Continued', 'Lost']],
+  ['Running', ['Running']],
+  ['Queued', ['Queued', 'Held']],
+  ['Scheduled', ['Scheduled', 'Retrying']],
+  ['Waiting', ['Waiting']],
+  ['Succeeded', ['Succeeded']],
+  ['Skipped', ['Skipped', 'PassedOver']],
+  ['Cancelled', ['Cancelled']],
+]);
 
 const REFRESH_MS = 3_000;
 
@@ -41,7 +54,7 @@ function readTasks(taskQuery: RunTaskQuery, signal: AbortSignal): Promise<Read<L
 
 function selectorsOf({ state, path, isFailedFirst = false, hasAllPasses = false }: RunTaskQuery): readonly string[] {
   return [
-    ...(state === undefined ? [] : [`state=${state}`]),
+    ...(state === undefined ? [] : [`state in (${(statesByFilter.get(state) ?? [state]).join()})`]),
     ...(path === undefined ? [] : [`path=${path}`]),
     ...(isFailedFirst ? ['order=FailedFirst'] : []),
     ...(hasAllPasses ? ['pass!=0'] : []),

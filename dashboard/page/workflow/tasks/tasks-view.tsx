@@ -8,7 +8,7 @@ import { StateLabel } from '../../parts/state-icon.tsx';
 import { VirtualTable, type Column } from '../../parts/virtual-table.tsx';
 import { stateStyleOf } from '../../text/state-styles.ts';
 import type { RunTask } from './run-task.ts';
-import { useRunTasks } from './run-tasks.ts';
+import { statesByFilter, useRunTasks } from './run-tasks.ts';
 import { DurationCell } from './task-times.tsx';
 import { formatItemIndex } from './item-index.ts';
 import { TaskName } from '../../parts/task-name.tsx';
@@ -19,7 +19,6 @@ interface TasksViewProps {
   readonly isOver: boolean;
 }
 
-const states = ['', 'Failed', 'Running', 'Queued', 'Waiting', 'Succeeded'];
 const INITIAL_LIMIT = 500;
 const LIMIT_INCREMENT = 10_000;
 const REFRESH_MS = 5_000;
@@ -73,7 +72,7 @@ function StateChips({ route }: { readonly route: RouteOf<'workflow'> }) {
   const { state, path } = route.query;
   return (
     <nav className="chips" aria-label="States of tasks">
-      {states.map((each) => (
+      {['', ...statesByFilter.keys()].map((each) => (
         <a
           key={each}
           className="chip"
