@@ -30,6 +30,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/install/publish-release.test.ts': 'packaging',
   'test/integration/install/deploy.test.ts': 'further installations',
   'test/integration/install/install-chart.test.ts': 'further installations',
+  'test/integration/dashboard-page/batch-figures.test.ts': 'further browser passes',
   'test/integration/dashboard-page/canvas-runs.test.ts': 'further browser passes',
   'test/integration/dashboard-page/compare-runs.test.ts': 'further browser passes',
   'test/integration/dashboard-page/dashboard-page.test.ts': 'further browser passes',

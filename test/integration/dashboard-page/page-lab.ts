@@ -41,6 +41,7 @@ export interface PageLab {
   readonly resultKeys: PrefixedKeys;
   readonly worker: WorkerProcess;
   readonly dashboard: TestDashboard;
+  readonly metricsPort: number;
   readonly tokens: Readonly<Record<Person, string>>;
   /** Opens the dashboard in a browser profile of its own, at an address that begins with `#/`. */
   open(address: string, person?: Person, options?: BrowserContextOptions): Promise<Page>;
@@ -60,7 +61,7 @@ export async function startPageLab(
   const [cluster, redis] = await Promise.all([borrowCluster(), startRedis()]);
   const connection = redis.connection();
   const operator = await startTestOperator(cluster.chart, {
-    environment: defined({ ARPEGGIO_HISTORY_POSTGRES: historyUrl }),
+    environment: defined({ ARPEGGIO_HISTORY_POSTGRES: historyUrl, ARPEGGIO_METRICS_PORT: '0' }),
   });
   const dataApi = await startTestDataApi(cluster, dataApiAddress, defined({ historyUrl }));
   const space = await openTestNamespace(cluster.api, namespace, connection);
@@ -90,6 +91,7 @@ export async function startPageLab(
     resultKeys: resultKeysOf(connection),
     worker,
     dashboard,
+    metricsPort: operator.metricsPort ?? 0,
     tokens,
     open: (address, person = 'editor', options = {}) =>
       openDashboardPage(browser, { url: `${dashboard.url}/`, token: tokens[person], address, options }),
