@@ -6,6 +6,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { isSealed } from '#core/resources/sealing/sealed-run.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
+import { until } from '../../../tools/cluster/kube-api.ts';
 import { runPython } from '../../support/celery/celery.ts';
 import { withBroker, type TestConnection } from '../../support/connection.ts';
 import { buildPlugin, pluginOf } from '../../support/kubernetes/kubectl-plugin.ts';
@@ -67,9 +68,8 @@ describe.each([
       queues: 'default',
       env,
     });
-    await expect
-      .poll(() => field(namespace, 'taskqueue/canvases', '.status.conditions[?(@.type=="Ready")].status'))
-      .toBe('True');
+    const readiness = () => field(namespace, 'taskqueue/canvases', '.status.conditions[?(@.type=="Ready")].status');
+    await until('the canvas queue is ready', 90_000, async () => (await readiness()) === 'True');
   });
   afterAll(() => worker.stop('SIGTERM'));
 
