@@ -163,7 +163,7 @@ spec:
                       description: The wait before the first retry. It doubles for each further retry. The default is 1s.
                       x-kubernetes-preserve-unknown-fields: true
                     maxBackoff:
-                      description: The longest wait between two attempts. The default is 10m.
+                      description: The longest wait between two attempts. It also limits the wait for an error's Retry-After. The default is 10m.
                       x-kubernetes-preserve-unknown-fields: true
                     jitter:
                       description: Whether each wait is shortened at random by up to half, to spread out retries. The default is true.

@@ -1,5 +1,6 @@
 // Types for one reading of a broker: queue depths, in-flight messages, worker leases and traffic rules. The operator
 // polls these to scale WorkerPools and to write the status of TaskQueues.
+import type { Throttled } from '#core/queues/traffic/throttle.ts';
 import type { StoredEjection } from '#core/tasks/attempts/ejection.ts';
 import type { StartupReport } from '#core/tasks/execution/startup-report.ts';
 import type { GpuReport } from '#core/pools/gpu-report.ts';
@@ -143,6 +144,9 @@ export interface StoredRules {
   readonly text: string;
   readonly nextInMs: number;
   readonly keptFailures?: number;
+  /** See `storedThrottleText`. */
+  readonly throttle?: string;
+  readonly throttled?: Throttled;
 }
 
 /**

@@ -104,6 +104,16 @@ export class BrokerKeys {
     return `${this.traffic}:failed`;
   }
 
+  /** The `ThrottleSettings` as JSON, by queue. */
+  get throttleSettings(): string {
+    return `${this.traffic}:throttle`;
+  }
+
+  /** The pause and pace of a queue (`report-call.lua`). Keys with this prefix have those of its keys and calls. */
+  throttled(queue: string): string {
+    return `${this.traffic}:throttled:${queue}`;
+  }
+
   /** A hash of `rule` and `routes` for clients that send canvases directly (`core/runs/worker-driven/direct-rule.ts`). */
   directRule(queue: string): string {
     return `${this.traffic}:direct:${queue}`;

@@ -3,6 +3,7 @@
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import type { ControlRequest } from '#core/celery/control/control-message.ts';
 import type { StepClaim } from '#core/runs/worker-driven/step-claim.ts';
+import type { CallReport } from '#core/queues/traffic/throttle.ts';
 import type { TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import type { ResultWrite } from '../results/result-store.ts';
 import type { TaskHolders } from './task-holders.ts';
@@ -161,6 +162,14 @@ export interface Broker {
   setRules(rules: ReadonlyMap<string, TrafficRules | undefined>): Promise<void>;
 }
 
+/** Pauses and paces the queues that have `spec.throttle`, by the ends of their calls. */
+export interface Throttle {
+  /** The queues whose calls must be reported. */
+  readonly queues: ReadonlySet<string>;
+  /** Resolves to the milliseconds after which a refused call returns to its queue. Undefined if it keeps its outcome. */
+  report(report: CallReport): Promise<number | undefined>;
+}
+
 /** Handles one request of Celery's remote control in a worker. Returns the reply as JSON, or undefined to send none. */
 export type ControlHandler = (request: ControlRequest) => unknown;
 
@@ -219,6 +228,8 @@ export interface Consumer {
   publishAhead?(settlement: Settlement): void;
   /** Passes the outcome of a primary call to its duplicates. Call it before `settle`. It is idempotent. */
   endPrimary(end: PrimaryEnd): Promise<void>;
+  /** Absent if the broker is in the worker's own process. */
+  readonly throttle?: Throttle | undefined;
   /** Absent if the broker does not deduplicate calls. */
   readonly survivors?: RunningPrimaries | undefined;
   /** Requeues messages whose tasks have not started at the front of their queues, unchanged and in order. */

@@ -1,10 +1,13 @@
--- Enforces a queue's traffic rules inside Redis: pause, concurrency limit and rate limit
+-- Enforces a queue's traffic rules inside Redis: pause, concurrency limit, rate limit and throttle
 -- (`core/queues/traffic/traffic-rules.ts`). The scripts that claim messages include this file. `key` is the hash of the
 -- rules (`encodeTrafficRules`).
 --
 -- Each in-flight task has a permit, which counts toward the concurrency limit. The permits are in the sorted set
 -- `<key>:places:<queue>`. A permit is in use only while its message is among a worker's unacknowledged messages, or
 -- in the worker's set of early acknowledged tasks, which expires with its lease. So a crash cannot leak one.
+
+--include throttling/has-throttle.lua
+--include throttling/pace.lua
 
 -- How soon a worker polls a paused or full queue again. A worker that ends a task claims the next one without waiting.
 local PAUSED_MS, FULL_MS = 1000, 250
@@ -13,6 +16,11 @@ local PAUSED_MS, FULL_MS = 1000, 250
 local PERMIT_CHECK_BATCH_SIZE = 200
 -- Long enough to outlive any rule that is in use.
 local RULES_TTL_SECONDS = 7 * 86400
+
+-- Stands for "any number" under a throttle. It is finite, so that workers claim nothing ahead, as under other limits.
+local UNPACED_STARTS = 100000
+
+local function paceOf(key, queue, time) return openPace(key .. ':throttled:' .. queue, time[1] * 1000 + time[2] / 1000) end
 
 local function isPermitInUse(key, inFlight, tag)
   -- A tag that ends in `!` means that only a Celery worker has the message, and RabbitMQ no longer does.
@@ -56,8 +64,14 @@ local function startsOf(key, queue, time)
   -- digit after the JSON if there is one.
   if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
   local starts, waitMs = math.huge, 0
+  if hasThrottle(rule) then
+    local pace = paceOf(key, queue, time)
+    starts = pace and pace.allowed() or UNPACED_STARTS
+    -- A successful trial call ends the wait for it, and wakes nobody.
+    if starts == 0 then return 0, math.max(10, math.min(pace.waitMs(), pace.waitMs() > PAUSED_MS and PAUSED_MS or FULL_MS)) end
+  end
   if maxInFlight > 0 then
-    starts = math.max(0, maxInFlight - countPermits(key, queue, maxInFlight, time))
+    starts = math.min(starts, math.max(0, maxInFlight - countPermits(key, queue, maxInFlight, time)))
     if starts == 0 then return 0, FULL_MS end
   end
   if intervalUs > 0 then
@@ -81,6 +95,8 @@ local function recordStarts(key, queue, time, inFlight, tags)
   if not rule or #tags == 0 then return end
   local _, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
   maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+  local pace = hasThrottle(rule) and paceOf(key, queue, time)
+  if pace then pace.record(#tags) end
   if maxInFlight > 0 then
     local permits = key .. ':places:' .. queue
     for _, tag in ipairs(tags) do redis.call('ZADD', permits, time[1], inFlight .. '\n' .. tag) end

@@ -7,6 +7,7 @@ arpeggio_celery.install(app)
 from importlib import import_module
 from typing import TYPE_CHECKING
 
+from .too_many_requests import TooManyRequests
 from .unsupported import UnsupportedCanvas
 
 if TYPE_CHECKING:
@@ -23,4 +24,4 @@ else:
         return getattr(import_module(modules[name], __name__), name)
 
 
-__all__ = ['BatchTask', 'UnsupportedCanvas', 'install', 'is_installed', 'workflow_name']
+__all__ = ['BatchTask', 'TooManyRequests', 'UnsupportedCanvas', 'install', 'is_installed', 'workflow_name']

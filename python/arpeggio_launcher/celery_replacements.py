@@ -226,12 +226,13 @@ class Replacements:
     def _calls_of_tasks(self) -> Iterator[Replacement]:
         parts, steps = self._parts, self._parts.canvas_steps
         # Keeps RETRY from overwriting a result. Lets an interrupted task requeue itself despite `autoretry_for`.
-        # Uses no retry for an attempt that has lost its server.
+        # Uses no retry for an attempt that has lost its server, or that an API has refused.
         yield wrap(
             'celery.app.task:Task.retry(self, args, kwargs, exc, throw, eta)',
             IN_THREAD,
             REFUSE_IF_LATE,
             *([parts.lost_attempts.retry_unless_lost] if parts.lost_attempts else []),
+            parts.throttle.retry_unless_refused,
             parts.one_trip.read_before_retry,
             parts.stop_notice.retry_unless_requeued,
         )

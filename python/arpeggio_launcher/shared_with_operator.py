@@ -379,9 +379,38 @@ HELD_ONLY_ARGUMENT = "arpeggio_held_only"
 SCHEDULE_QUEUES_KEY = "arp:eta:queues"
 
 # The scripts in .lua files (scripts/generated/lua-scripts.ts)
-_IO_BROKERS_QUEUE_RULES_LUA = r"""local PAUSED_MS, FULL_MS = 1000, 250
+_IO_BROKERS_THROTTLING_HAS_THROTTLE_LUA = r"""local function hasThrottle(rule) return string.find(rule or '', '^%d+ %d+ %d+ %d+ 2') ~= nil end
+"""
+_IO_BROKERS_THROTTLING_PACE_LUA = r"""local function openPace(stateKey, nowMs)
+local state = cjson.decode(redis.call('GET', stateKey) or '{}')
+if not state.nextMs or state.pacedUntilMs <= nowMs then return end
+local pace = {awaitsTrial = state.starts <= 1}
+local function dueMs() return math.max(state.nextMs, nowMs - (state.starts > 1 and 100 or 0)) end
+function pace.waitMs() return state.left > 0 and 0 or math.max(0, math.ceil(dueMs() - nowMs)) end
+function pace.allowed()
+if dueMs() > nowMs then return state.left end
+return state.left + state.size * (1 + math.floor((nowMs - dueMs()) / state.intervalMs))
+end
+function pace.record(messages)
+state.left = state.left - messages
+while state.left < 0 do
+state.nextMs = dueMs() + math.max(state.intervalMs, state.starts == 0 and state.trialMs or 0)
+state.starts, state.left = state.starts + 1, state.left + state.size
+state.intervalMs = math.max(0.1, state.intervalMs / (1 + state.growth * state.starts))
+end
+redis.call('SET', stateKey, cjson.encode(state), 'KEEPTTL')
+end
+function pace.refund()
+if state.starts > 0 then pace.record(-1) end
+end
+return pace
+end
+"""
+_IO_BROKERS_QUEUE_RULES_LUA = _IO_BROKERS_THROTTLING_HAS_THROTTLE_LUA + _IO_BROKERS_THROTTLING_PACE_LUA + r"""local PAUSED_MS, FULL_MS = 1000, 250
 local PERMIT_CHECK_BATCH_SIZE = 200
 local RULES_TTL_SECONDS = 7 * 86400
+local UNPACED_STARTS = 100000
+local function paceOf(key, queue, time) return openPace(key .. ':throttled:' .. queue, time[1] * 1000 + time[2] / 1000) end
 local function isPermitInUse(key, inFlight, tag)
 return redis.call('HEXISTS', inFlight, tag) == 1 or redis.call('HEXISTS', inFlight, tag .. '!') == 1
 or redis.call('SISMEMBER', string.match(key, '^(.*)arp:') .. 'arp:early:' .. inFlight, tag) == 1
@@ -416,8 +445,13 @@ local paused, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
 maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
 if (string.match(rule, '^} (%d)', -3) or string.match(rule, '^%d+ %d+ %d+ %d+ %d+ (%d) ') or paused) == '1' then return 0, PAUSED_MS end
 local starts, waitMs = math.huge, 0
+if hasThrottle(rule) then
+local pace = paceOf(key, queue, time)
+starts = pace and pace.allowed() or UNPACED_STARTS
+if starts == 0 then return 0, math.max(10, math.min(pace.waitMs(), pace.waitMs() > PAUSED_MS and PAUSED_MS or FULL_MS)) end
+end
 if maxInFlight > 0 then
-starts = math.max(0, maxInFlight - countPermits(key, queue, maxInFlight, time))
+starts = math.min(starts, math.max(0, maxInFlight - countPermits(key, queue, maxInFlight, time)))
 if starts == 0 then return 0, FULL_MS end
 end
 if intervalUs > 0 then
@@ -436,6 +470,8 @@ local rule = redis.call('HGET', key, queue)
 if not rule or #tags == 0 then return end
 local _, maxInFlight, intervalUs = string.match(rule, '^(%d+) (%d+) (%d+)')
 maxInFlight, intervalUs = tonumber(maxInFlight or 0), tonumber(intervalUs or 0)
+local pace = hasThrottle(rule) and paceOf(key, queue, time)
+if pace then pace.record(#tags) end
 if maxInFlight > 0 then
 local permits = key .. ':places:' .. queue
 for _, tag in ipairs(tags) do redis.call('ZADD', permits, time[1], inFlight .. '\n' .. tag) end
@@ -1178,6 +1214,13 @@ local function nextStartOf(key)
 if intervalUs == 0 or key == NO_KEY then return 0 end
 return math.max(lastStartOf(key) + intervalUs, nowUs - burstUs)
 end
+local paces = {}
+local function paceOf(key)
+if not store.openPace then return false end
+if paces[key] == nil then paces[key] = store.openPace(prefix .. 'arp:traffic:throttled:' .. store.queue .. '$key$' .. key, now) or false end
+return paces[key]
+end
+keyQueues.paceOf = paceOf
 local function isHeldBack(key)
 if freePermitsOf(key) <= 0 then
 if encodings.otherEncodingOf(key) and select(2, runningOf(key)) then
@@ -1185,7 +1228,7 @@ return call('ZADD', later, digits(now + PERMIT_CHECK_MS), key)
 end
 return call('ZADD', full, '0', key)
 end
-local startUs = nextStartOf(key)
+local startUs = math.max(nextStartOf(key), paceOf(key) and nowUs + paceOf(key).waitMs() * 1000 or 0)
 return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
 end
 local function nextScore(messageScore) return rankOf(messageScore) * RANK + store.nextNumber() end
@@ -1245,6 +1288,7 @@ call('ZADD', workers, digits(now), worker)
 end
 store.callLater('HSET', startingPermits, tag, cjson.encode({key, entry.attempt, entry.call}))
 call('HINCRBY', running, key, '1')
+if paceOf(key) then paceOf(key).record(1) end
 local startUs = nextStartOf(key)
 if entry.attempt ~= '' then
 store.callLater('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag)
@@ -1299,7 +1343,7 @@ checkPermits(worker, onUniqueLeft)
 end
 end
 local function rejoinDueKeys(maxKeys)
-local limits = maxInFlight .. ' ' .. digits(intervalUs)
+local limits = maxInFlight .. ' ' .. digits(intervalUs) .. (store.openPace and ' throttle' or '')
 if state.limits ~= limits then
 store.allowBoundedWrites(store.textsKey)
 call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)
@@ -2258,11 +2302,13 @@ end
 local function startsOfKey(key, withinMs)
 local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - roundRobin.nextStartOf(key)) / intervalUs) + 1
 or math.huge
+local pace = keyQueues.paceOf(key)
+if pace then byRate = math.min(byRate, pace.waitMs() <= withinMs and 1 or 0) end
 return math.max(0, math.min(call('ZCARD', roundRobin.keyQueueOf(key)), roundRobin.freePermitsOf(key), byRate))
 end
 function keyQueues.startsWithin(withinMs)
 local starts = dedup.nextMerged() and 1 or 0
-if maxInFlight == 0 and intervalUs == 0 then return starts + state.lined end
+if maxInFlight == 0 and intervalUs == 0 and not store.openPace then return starts + state.lined end
 local ofKeys = startsOfKey(NO_KEY, withinMs)
 for set, upTo in pairs({[roundRobin.newcomersKey] = '+inf', [roundRobin.rotationKey] = '+inf',
 [roundRobin.laterKey] = digits(now + withinMs)}) do
@@ -2312,11 +2358,12 @@ resetGroups(recountPermits())
 end
 end
 """
-_IO_BROKERS_KEYED_QUEUES_OPEN_KEY_QUEUES_LUA = _IO_BROKERS_REDIS_WAKE_WORKER_LUA + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
+_IO_BROKERS_KEYED_QUEUES_OPEN_KEY_QUEUES_LUA = _IO_BROKERS_REDIS_WAKE_WORKER_LUA + _IO_BROKERS_THROTTLING_HAS_THROTTLE_LUA + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true) ~= nil end
 local function openKeyQueues(prefix, queue, rule, time)
-""" + _IO_BROKERS_KEYED_QUEUES_STORE_LUA + _IO_BROKERS_KEYED_QUEUES_READ_MESSAGE_LUA + _IO_BROKERS_KEYED_QUEUES_KEY_ENCODINGS_LUA + _IO_BROKERS_KEYED_QUEUES_APPLICATION_HEADERS_LUA + _IO_BROKERS_KEYED_QUEUES_ROUND_ROBIN_LUA + _IO_BROKERS_KEYED_QUEUES_EXCLUSION_GROUPS_LUA + _IO_BROKERS_KEYED_QUEUES_UNIQUE_LUA + _IO_BROKERS_KEYED_QUEUES_SET_ASIDE_LUA + _IO_BROKERS_KEYED_QUEUES_FIND_DEDUP_GROUP_LUA + _IO_BROKERS_KEYED_QUEUES_RUNNING_PRIMARY_LUA + _IO_BROKERS_KEYED_QUEUES_DIRECT_DISPATCH_LUA + _IO_BROKERS_KEYED_QUEUES_PARK_BY_KEY_LUA + _IO_BROKERS_KEYED_QUEUES_DISPATCH_LUA + _IO_BROKERS_KEYED_QUEUES_REPAIR_LUA + r"""local keyQueues = {}
+""" + _IO_BROKERS_THROTTLING_PACE_LUA + _IO_BROKERS_KEYED_QUEUES_STORE_LUA + _IO_BROKERS_KEYED_QUEUES_READ_MESSAGE_LUA + _IO_BROKERS_KEYED_QUEUES_KEY_ENCODINGS_LUA + _IO_BROKERS_KEYED_QUEUES_APPLICATION_HEADERS_LUA + _IO_BROKERS_KEYED_QUEUES_ROUND_ROBIN_LUA + _IO_BROKERS_KEYED_QUEUES_EXCLUSION_GROUPS_LUA + _IO_BROKERS_KEYED_QUEUES_UNIQUE_LUA + _IO_BROKERS_KEYED_QUEUES_SET_ASIDE_LUA + _IO_BROKERS_KEYED_QUEUES_FIND_DEDUP_GROUP_LUA + _IO_BROKERS_KEYED_QUEUES_RUNNING_PRIMARY_LUA + _IO_BROKERS_KEYED_QUEUES_DIRECT_DISPATCH_LUA + _IO_BROKERS_KEYED_QUEUES_PARK_BY_KEY_LUA + _IO_BROKERS_KEYED_QUEUES_DISPATCH_LUA + _IO_BROKERS_KEYED_QUEUES_REPAIR_LUA + r"""local keyQueues = {}
 local store = openStore(keyQueues, prefix, queue, rule, time)
 store.allowBoundedWrites, store.mayRefuseMidway, store.wakeWorker = allowBoundedWrites, mayRefuseMidway, wakeWorker
+store.openPace = hasThrottle(rule) and openPace
 local messages = openMessageReader(store)
 local encodings = openKeyEncodings(keyQueues, store, messages)
 local appHeaders = openApplicationHeaders(messages)
@@ -2946,7 +2993,7 @@ for q, name in ipairs(request.queues) do
 local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
 queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
 if hasKeyRules(queue.rule) then scanKeyQueues(queue) elseif not isIdle then scanLists(queue) end
-queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.keyQueues and queue.keyQueues.hasRate)
+queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or hasThrottle(queue.rule) or queue.keyQueues and queue.keyQueues.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
 revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
@@ -3081,6 +3128,7 @@ recordStarts(worker.rules, queue.name, time, inFlight, queue.tags)
 local count, againMs = startsOf(worker.rules, queue.name, time)
 local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
 if count < math.huge then addFact('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
+if hasThrottle(rule) then addFact('throttles', queue.name) end
 if weight then addFact('weights', {queue = queue.name, weight = weight}) end
 isOpen = count > 0 or (not keyQueues and queue.uncounted > 0)
 end
@@ -3523,6 +3571,127 @@ return 1
 end
 return operations[ARGV[3]]()
 """
+REPORT_CALL_LUA = r"""
+""" + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local KEEP = -1
+local BACKOFF_MS = 1000
+local MIN_TRIAL_MS, MAX_TRIAL_MS = 250, 30000
+local FIRST_INTERVAL_MS, FIRST_GROWTH = 250, 0.02
+local RESUME_SHARE, GROWTH, DECAY = 1.1, 0.0004, 0.7
+local PACED_MS, PACED_STARTS = 120000, 100
+local prefix, report = ARGV[1], cjson.decode(ARGV[2])
+local queue, size, error = report.queue, #report.calls, report.error
+local settings = cjson.decode(redis.call('HGET', prefix .. 'arp:traffic:throttle', queue) or 'false')
+if not settings then return KEEP end
+local function isRefusal()
+for _, name in ipairs(error.classes) do
+if name == 'TooManyRequests' then return true end
+for _, wanted in ipairs(settings.classes) do if name == wanted then return true end end
+end
+for _, wanted in ipairs(settings.statusCodes) do if error.status == wanted then return true end end
+end
+if error and not isRefusal() then return KEEP end
+local time = redis.call('TIME')
+local now = time[1] * 1000 + math.floor(time[2] / 1000)
+local beganMs = now - report.elapsedMs
+local queueKey, keyQueues = prefix .. 'arp:traffic:throttled:' .. queue, prefix .. 'arp:lines:' .. queue .. '$'
+local function read(key) return cjson.decode(redis.call('GET', key) or 'false') end
+local function write(key, value, forMs)
+redis.call('SET', key, cjson.encode(value), 'PX', string.format('%d', math.max(forMs, redis.call('PTTL', key))))
+end
+local function recordKeyOf(call) return queueKey .. '$call$' .. call end
+local function keyOfCall()
+if not string.find(redis.call('HGET', prefix .. 'arp:traffic', queue) or '', '^[%d ]*{"key":') then return false end
+local worker, tag = string.match(redis.call('HGET', keyQueues .. 'taken', report.calls[1]) or '', '^%d+\n%d+\n([^\n]*\n[^\n]*)\n(.*)')
+local permit = worker and redis.call('HGET', keyQueues .. 'places$' .. worker, tag)
+return permit and cjson.decode(permit)[1] or ''
+end
+local key = keyOfCall()
+local stateKey = key and queueKey .. '$key$' .. key or queueKey
+local stored = read(stateKey)
+if not (stored or error) then return KEEP end
+allowBoundedWrites(stateKey)
+local state = stored or {}
+state.tasks = state.tasks or {}
+local isPaced = state.nextMs and state.pacedUntilMs > now
+local function recordSuccess()
+for _, call in ipairs(report.calls) do redis.call('DEL', recordKeyOf(call)) end
+local task = state.tasks[report.task]
+if task and beganMs > task.acceptedMs then task.acceptedMs = beganMs end
+if task and beganMs >= (task.failingMs or 0) then task.failingMs = nil end
+if isPaced and state.starts == 1 and beganMs > state.pausedMs then
+state.nextMs = math.min(state.nextMs, beganMs + state.intervalMs)
+if key then redis.call('ZADD', keyQueues .. 'later', 'XX', '0', key) end
+end
+if isPaced and size >= state.size then state.size = math.min(state.fullSize, state.size + 1) end
+redis.call('SET', stateKey, cjson.encode(state), 'KEEPTTL')
+return KEEP
+end
+if not error then return recordSuccess() end
+local function waitAfter(backoffs)
+local backoffMs = BACKOFF_MS * 2 ^ math.min(backoffs, 30)
+return math.ceil(math.min(settings.maxPauseMs, error.retryAfterMs and math.max(error.retryAfterMs, backoffMs / 10) or backoffMs))
+end
+local function measureRate()
+local accepted = state.starts - state.refusals - 1
+state.backoffs = state.starts <= 1 and state.backoffs + 1 or 0
+if accepted <= 0 then return end
+local spentMs = math.min(now - state.pausedMs, 2 * accepted * state.firstIntervalMs)
+state.measuredCalls, state.measuredMs = state.measuredCalls * DECAY + accepted, state.measuredMs * DECAY + spentMs
+end
+local function beginPause()
+if isPaced then
+measureRate()
+else
+state.sinceMs, state.backoffs, state.measuredCalls, state.measuredMs, state.fullSize = now, 0, 0, 0, 1
+end
+local isMeasured = state.measuredCalls > 0
+state.intervalMs = isMeasured and math.max(0.1, state.measuredMs / state.measuredCalls / RESUME_SHARE) or FIRST_INTERVAL_MS
+state.firstIntervalMs, state.growth = state.intervalMs, isMeasured and GROWTH or FIRST_GROWTH
+state.trialMs = math.min(MAX_TRIAL_MS, math.max(MIN_TRIAL_MS, 2 * report.elapsedMs))
+state.pausedMs, state.resumeMs, state.starts, state.refusals, state.size = now, now, 0, 0, 1
+end
+local function pause(isAgain)
+local isNew = not isPaced or state.starts > 0 and beganMs > state.pausedMs
+if isNew then beginPause() else state.refusals = state.refusals + 1 end
+if isNew or error.retryAfterMs then state.resumeMs = math.max(state.resumeMs, now + waitAfter(state.backoffs)) end
+state.left, state.size = 0, math.max(state.size, isAgain and math.ceil(size / 2) or size)
+state.fullSize, state.nextMs = math.max(state.fullSize, size), math.max(state.resumeMs, isNew and 0 or state.nextMs)
+state.pacedUntilMs = state.resumeMs + math.max(PACED_MS, math.ceil(PACED_STARTS * state.intervalMs))
+state.error = string.sub(error.classes[1], 1, 255) .. (error.status and ' (HTTP ' .. error.status .. ')' or '')
+if key then
+local summary = {error = state.error, sinceMs = (read(queueKey) or {}).sinceMs or now}
+write(queueKey, summary, state.pacedUntilMs - now)
+end
+end
+local task = state.tasks[report.task] or {acceptedMs = stored and 0 or now - 1, sharedMs = 0}
+state.tasks[report.task] = task
+local record
+for _, call in ipairs(report.calls) do record = record or read(recordKeyOf(call)) end
+task.failingMs = task.failingMs or now
+local isBlamed = record and size == 1 and (task.acceptedMs > record.atMs or record.strikes > 0 and task.sharedMs < record.atMs)
+local strikes = (record and record.strikes or 0) + (isBlamed and 1 or 0)
+local delayMs = 0
+if now - task.failingMs >= settings.giveUpAfterMs then
+delayMs = KEEP
+elseif isBlamed then
+delayMs = math.min(settings.maxPauseMs, math.max(waitAfter(0), BACKOFF_MS * 2 ^ (strikes - 1)))
+local followsAnother = state.loneCall ~= report.calls[1] and now - (state.loneMs or 0) < 2 * MIN_TRIAL_MS
+if strikes == 1 and followsAnother then pause(false) elseif isPaced then state.refusals = state.refusals + 1 end
+state.loneMs, state.loneCall = now, report.calls[1]
+if strikes >= 5 then delayMs = KEEP end
+else
+task.sharedMs = now
+pause(record)
+if record and size == 1 then delayMs = state.resumeMs - now + 2 * state.trialMs end
+end
+if not report.mayReturn then delayMs = KEEP end
+write(stateKey, state, math.max((state.pacedUntilMs or 0) - now, delayMs + PACED_MS))
+for _, call in ipairs(report.calls) do
+if delayMs == KEEP then redis.call('DEL', recordKeyOf(call))
+else write(recordKeyOf(call), {atMs = now, strikes = strikes}, delayMs + settings.giveUpAfterMs) end
+end
+return delayMs
+"""
 REPORT_HEALTH_LUA = r"""
 """ + _IO_REDIS_BOUNDED_WRITES_LUA + r"""local MIN_STREAK, PAUSE_MS = 3, 1000
 local VERDICT_PAUSE_MS = 15000
@@ -3800,7 +3969,7 @@ if ARGV[2] == 'release' and redis.call('EXISTS', queues) == 0 then return {-1, '
 if ARGV[2] == 'count' and redis.call('EXISTS', queues, off, ARGV[1] .. 'arp:eta:' .. 'held') == 0 then return {-1, {}, {}, {}} end
 end
 """ + _IO_REDIS_BOUNDED_WRITES_LUA + _IO_BROKERS_REVOKES_MARK_REVOKED_LUA + _IO_BROKERS_REVOKES_REVOKE_PARKED_LUA + _IO_BROKERS_REVOKES_DISCARDS_LUA + r"""local prefix = ARGV[1]
-""" + _IO_BROKERS_REDIS_SCHEDULE_FUNCTIONS_LUA + _IO_BROKERS_REDIS_DUE_POSITION_LUA + _IO_BROKERS_RABBITMQ_HELD_ETAS_LUA + r"""local BATCH_BYTES = 2 * 1024 * 1024
+""" + _IO_BROKERS_REDIS_SCHEDULE_FUNCTIONS_LUA + _IO_BROKERS_REDIS_DUE_POSITION_LUA + _IO_BROKERS_THROTTLING_PACE_LUA + _IO_BROKERS_RABBITMQ_HELD_ETAS_LUA + r"""local BATCH_BYTES = 2 * 1024 * 1024
 local REFUSED_RETRY_MS = 1000
 local REQUEST_LOCK_MS = 1000
 local operations = {}
@@ -3840,6 +4009,8 @@ if wasHeld then
 redis.call('HDEL', inFlight, tag)
 redis.call('ZREM', index, tag)
 refundStart(queue)
+local pace = openPace(prefix .. 'arp:traffic:throttled:' .. queue, now)
+if pace then pace.refund() end
 end
 end
 end
@@ -3853,7 +4024,8 @@ local remaining, bytes, receipt, leases, first = 200, 0, roundedUp(now + LEASE_T
 local function move(queue, from, upTo)
 local _, due, leased = keysOf(queue)
 local hasRevokes, closers = redis.call('EXISTS', revoked) == 1, {}
-local keepsOrder = isKeyed(queue)
+local pace = openPace(prefix .. 'arp:traffic:throttled:' .. queue, now)
+local keepsOrder = isKeyed(queue) or pace and pace.awaitsTrial
 for _, entryId in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, remaining)) do
 if bytes > BATCH_BYTES then break end
 local text, name, list, cutoffMs = read(queue, entryId)
@@ -4177,7 +4349,7 @@ withdrawn = redis.call('ZRANGE', marked, 0, -1)
 for _, member in ipairs(redis.call('ZRANGE', revoked, 0, -1)) do withdrawn[#withdrawn + 1] = member end
 for _, queue in ipairs(request.queues) do
 local rule = redis.call('HGET', rules, queue)
-if not rule or string.find(rule, '^0 0 0') then queues[#queues + 1] = queue end
+if not rule or string.find(rule, '^0 0 0') and not hasThrottle(rule) then queues[#queues + 1] = queue end
 end
 end
 if #queues > 0 then redis.call('SET', prefix .. 'arp:batching:' .. request.incarnation, '1', 'EX', BATCHING_SECONDS) end

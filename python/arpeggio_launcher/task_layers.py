@@ -98,6 +98,8 @@ class TaskLayers:
             parts.dead_contexts.hold_later_failures if parts else None,
             # Keeps a task from failing because a server of the pod is down. Inside all that report a failure.
             parts.lost_attempts.lose_if_server_is_down if parts and parts.lost_attempts else None,
+            # Returns a call that an API has refused to its queue. Inside all that report an outcome.
+            parts.throttle.call_and_report if parts else None,
         ]
 
     def around_run(self, task: Task) -> list[Wrapper | None]:

@@ -29,6 +29,7 @@ from .connections.servers import Servers
 from .consuming.in_flight_record import InFlightRecord
 from .consuming.instructions import Instructions
 from .consuming.intake import Intake
+from .consuming.throttle import Throttle
 from .dead_letters.failed_messages import FailedMessages
 from .endings.conclusion import Conclusion
 from .endings.final_hooks import FinalHooks
@@ -119,6 +120,7 @@ class WorkerParts:
             self.sending, None if servers.is_rabbitmq else in_flight.client, self.canvas_steps
         )
         instructions, isolation = Instructions(), Isolation(in_flight)
+        self.throttle = Throttle(in_flight, instructions)
         if servers.is_rabbitmq:
             try:  # Pods on Redis do not pay for compiling these modules.
                 from .on_rabbitmq.keyed_intake import KeyedIntake
@@ -169,6 +171,7 @@ class WorkerParts:
             self.buffers,
             self.batcher,
             EndedSteps(servers.connect_to_results(), servers.results_prefix),
+            self.throttle,
         )
         self.overlap = Overlap(self)
         self.catch_up = CatchUp(pod, in_flight, self.schedule)

@@ -15,7 +15,8 @@ def test_a_worker_with_a_free_slot_skips_thousands_of_tasks_that_may_not_run_and
     slots, begun = LaxBoundedSemaphore(1), []
     worker = SimpleNamespace(pool='pool', _quick_release=slots.release)
     requests, batcher = SimpleNamespace(watch=lambda _: None), SimpleNamespace(takes=lambda _: False)
-    admission = OnlyTheLast(1, None, None, None, None, requests, None, None, None, batcher, None)
+    throttle = SimpleNamespace(mark=lambda _: None)
+    admission = OnlyTheLast(1, None, None, None, None, requests, None, None, None, batcher, None, throttle)
     slots.acquire(lambda: None)
     for at in range(2001):
         request = SimpleNamespace(is_last=at == 2000, execute_using_pool=begun.append)

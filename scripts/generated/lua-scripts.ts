@@ -33,6 +33,7 @@ import {
   protocolHeaders,
 } from '#core/queues/traffic/ignored-headers.ts';
 import { EMPTY_KEYED_POLL_MS } from '#core/queues/traffic/key-rules.ts';
+import { MAX_LONE_REFUSALS, tooManyRequestsClass } from '#core/queues/traffic/throttle.ts';
 import { CATCH_UP_MS } from '#core/queues/traffic/traffic-rules.ts';
 import {
   BrokerKeys,
@@ -77,6 +78,7 @@ const shared: Readonly<Record<string, string>> = {
   runCommands: 'io/redis/run-commands.lua',
   readClusterTime: 'io/redis/read-cluster-time.lua',
   failedCalls: 'io/brokers/failing-releases/failed-calls.lua',
+  reportCall: 'io/brokers/throttling/report-call.lua',
   reportHealth: 'io/brokers/ejection/report-health.lua',
   writeEvents: 'io/attempts/write-events.lua',
   schedule: 'io/brokers/redis/schedule.lua',
@@ -229,6 +231,8 @@ const constants: Readonly<Record<string, number | string>> = {
   SCHEDULE_KEY: keys.schedule,
   SCHEDULE_OFF_KEY: `${keys.schedule}off`,
   SCHEDULE_QUEUES_KEY: `${keys.schedule}queues`,
+  THROTTLE_SETTINGS_KEY: keys.throttleSettings,
+  THROTTLED_KEY: keys.throttled(''),
   UNPARK_LOCK_KEY: keys.unparkLock(''),
   UNPARKED_KEY: keys.unparked(''),
   WAKE_LIST_KEY: keys.wakeList(''),
@@ -257,6 +261,7 @@ const constants: Readonly<Record<string, number | string>> = {
   REPLACED_CALLS_HEADER: replacedCallsHeader,
   SENTINEL_BATCH: sentinelBatch,
   STEP_ID_HEADER: stepIdHeader,
+  TOO_MANY_REQUESTS_CLASS: tooManyRequestsClass,
   UNIQUE_HEADER: uniqueHeader,
   UNSTARTED_HEADER: unstartedHeader,
   YIELDED_HEADER: yieldedHeader,
@@ -293,7 +298,9 @@ const constants: Readonly<Record<string, number | string>> = {
   MAX_DEAD_LETTERS,
   MAX_EVENT_LIST_BYTES: eventLimits.recordBytes,
   MAX_BROADCAST_BYTES,
+  MAX_CLASS_CHARACTERS: limits.classNameCharacters,
   MAX_COMMAND_BYTES,
+  MAX_LONE_REFUSALS,
   MAX_POOL_COMMANDS,
   MAX_RECORD_BYTES: limits.liveWorkerDrivenBytes,
   MAX_SAMPLED_BYTES: sampleLimits.bytes,

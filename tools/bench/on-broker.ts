@@ -96,7 +96,7 @@ export async function withCeleryOn<T>(
 let shared: { readonly server: Promise<RunningRabbit>; readonly users: Set<string> } | undefined;
 
 /** The sides of a row share one server, and each has its own virtual host. The last to finish stops the server. */
-async function withRabbit<T>(options: BenchOptions, use: (url: string) => Promise<T>): Promise<T> {
+export async function withRabbit<T>(options: BenchOptions, use: (url: string) => Promise<T>): Promise<T> {
   const { server: starting, users } = (shared ??= { server: startRabbit(), users: new Set() });
   const vhost = randomUUID();
   users.add(vhost);

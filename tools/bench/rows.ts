@@ -46,6 +46,7 @@ import { stepRow } from './rows/step.ts';
 import { nativeChainsRow } from './rows/native-chains.ts';
 import { tablesRow } from './rows/tables.ts';
 import { taskCostRow } from './rows/task-cost.ts';
+import { throttleRow } from './rows/throttle.ts';
 import { throughputRow } from './rows/throughput.ts';
 import { timersRow } from './rows/timers.ts';
 import { waitingRow } from './rows/waiting.ts';
@@ -83,6 +84,7 @@ export const rows: readonly Row[] = [
   limitRow,
   localRow,
   keysRow,
+  throttleRow,
   writesRow,
   scaleUpRow,
   scaleInRow,

@@ -19,6 +19,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/cluster/full-level.test.ts': 'the local cluster itself',
   'test/integration/tooling/site.test.ts': 'the manual as a site',
   'test/integration/attached/monitoring-agents.test.ts': 'attached workers under four monitoring agents',
+  'test/integration/queues/hosted-api.test.ts': 'the real clients of hosted APIs',
   'test/integration/package.test.ts': 'packaging',
   'test/integration/install/version-ranges.test.ts': 'the oldest and the newest Node, npm and pnpm',
   'test/integration/celery-pools/version-ranges.test.ts': 'the oldest and the newest Celery, redis-py and RabbitMQ',
@@ -126,6 +127,7 @@ export const FULL_RUN_PARTS: Readonly<Record<string, string>> = {
   'test/integration/settings-matrix/settings-matrix.test.ts': 'the pairwise configurations, Sentinel and TLS',
   'test/integration/jobs/native-jobs.test.ts':
     '200 random canvases, RabbitMQ, the oldest Celery, and a chord of 10,000',
+  'test/integration/queues/throttle.test.ts': 'each runtime on its other broker, and the other pool types',
   'test/integration/fault-matrix/fault-matrix.test.ts': 'every fault on both brokers, and the other pool types',
   'test/integration/worker-pools/stop-notice.test.ts': 'every pool type on both brokers, and older Celery releases',
   'test/integration/worker-pools/servers.test.ts': 'each pool type on both brokers, keyed queues, and a failing probe',

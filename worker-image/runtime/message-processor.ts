@@ -38,6 +38,7 @@ import type { TaskEvents } from './reporting/task-events.ts';
 import type { TaskExecutor } from './task-executor.ts';
 import { logTaskFailure } from './reporting/log-failure.ts';
 import type { WorkMeter } from './reporting/work-meter.ts';
+import { reportToThrottle, returnRefused } from './throttled-calls.ts';
 import { tryUntilStored } from './try-until-stored.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
 
@@ -147,10 +148,12 @@ export class MessageProcessor {
   async handleBatch({ calls, limit, reducedTo, onEnd }: DueBatch, message: TaskMessage): Promise<void> {
     const { ports, runs } = this.#options;
     const beganMs = ports.nowMs();
+    const queue = calls[0]?.delivery.queue ?? '';
     const batch = new RunningBatch({
       message,
       ports,
       reportIfFatal: (outcome) => this.ejection?.reportIfFatal(message, outcome),
+      reportToThrottle: (ended, outcome) => reportToThrottle({ ...ended, queue }, outcome, ports),
       mayContinue: () => this.#onIdle === undefined && this.ejection?.skips(message.task) !== true,
       onRerun: () => calls.forEach(({ delivery }) => this.#attemptEvents?.batchWasSplit(delivery)),
     });
@@ -363,8 +366,9 @@ export class MessageProcessor {
   }
 
   /** A call from a failed batch keeps its place in the queue. As a redelivered call, it then runs alone. */
-  #requeue(delivery: Delivery, { isFromBatch, loss }: Outcome & { kind: 'Requeued' }): Promise<void> {
+  #requeue(delivery: Delivery, { isFromBatch, loss, refusal }: Outcome & { kind: 'Requeued' }): Promise<void> {
     if (loss && this.#outages) return this.#outages.requeue(delivery, loss);
+    if (refusal !== undefined) return returnRefused(delivery, refusal, this.#options.ports);
     const text = markRequeued(delivery.text) ?? delivery.text;
     return isFromBatch ? requeue([{ ...delivery, text }], this.#options.ports) : this.#republishAtBack(delivery, text);
   }

@@ -10,6 +10,7 @@ import { maxDeathsHeader, type TaskMessage } from '#core/celery/task-message.ts'
 import type { Outcome } from '#core/tasks/execution/outcome.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import { formatLogLine } from '../logs/format-log-line.ts';
+import type { TaskCall } from '../tasks/calls/call.ts';
 import { isMap } from '../tasks/calls/run-map.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { Overlap } from './batching/overlap.ts';
@@ -18,6 +19,7 @@ import { LargeValues } from './large-values.ts';
 import { DeferredStartReports } from './reporting/deferred-start-reports.ts';
 import { taskCallOf, TaskExecution } from './task-execution.ts';
 import { StateWriter } from './state-writer.ts';
+import { reportToThrottle, type ThrottlePorts } from './throttled-calls.ts';
 import { TaskSpan } from './reporting/task-span.ts';
 import { TaskCounters } from './reporting/task-counters.ts';
 import type { WorkerPorts, WorkerSettings } from './worker-ports.ts';
@@ -37,7 +39,8 @@ export type TaskExecutorPorts = Pick<
   | 'tracing'
   | 'newId'
   | 'logs'
->;
+> &
+  ThrottlePorts;
 
 interface StartReport {
   readonly message: TaskMessage;
@@ -144,7 +147,21 @@ export class TaskExecutor {
     if (running.isRevoked) await running.untilStopped();
     span?.end(outcome, this.#ports.nowMs());
     this.#overlap?.returned(delivery, running, outcome);
-    return outcome;
+    return this.#reportToThrottle(delivery, { call, running, support }, outcome);
+  }
+
+  /** A batch reports its own runs, and an errback in a carrier has no message of its own. */
+  #reportToThrottle(
+    { queue }: Delivery,
+    {
+      call,
+      running,
+      support,
+    }: { readonly call: TaskCall; readonly running: TaskExecution; readonly support: CallSupport },
+    outcome: Outcome,
+  ): Promise<Outcome> | Outcome {
+    if (support.batch !== undefined || running.calledBy !== running.message.id) return outcome;
+    return reportToThrottle({ queue, calls: [call], beganMs: running.startedMs }, outcome, this.#ports) ?? outcome;
   }
 
   /**

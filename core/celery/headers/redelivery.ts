@@ -100,6 +100,8 @@ export const unstartedHeader = 'arpeggio_unbegun';
 export const markYielded = (raw: string, tag: string): string => withTag(raw, yieldedHeader, tag);
 export const markUnstarted = (raw: string, tag: string): string => withTag(raw, unstartedHeader, tag);
 
+export const withEta = (raw: string, eta: string): string => withTag(raw, 'eta', eta);
+
 function withTag(raw: string, header: string, tag: string): string {
   const message = entries(raw);
   const headers = entries(message?.get('headers') ?? '');

@@ -13,6 +13,10 @@ export interface CeleryException {
   readonly module: string;
   /** Names of the base classes, where the worker knows them. Celery has no such field, and ignores it. */
   readonly bases?: readonly string[];
+  /** The HTTP status of the response that caused it. It is not stored. */
+  readonly status?: number;
+  /** The wait that its Retry-After asks for. Celery ignores this field too. */
+  readonly retryAfterMs?: number;
 }
 
 /** The Python module of each exception that Celery itself raises, and of Arpeggio's own. */
@@ -42,9 +46,10 @@ export function celeryException(type: CeleryExceptionName, ...args: readonly unk
 }
 
 /** Always writes Celery's three keys: Python clients raise an error when a failure lacks `exc_type`. */
-export function encodeException({ type, messageText, module, bases = [] }: CeleryException): JsonText {
+export function encodeException({ type, messageText, module, bases = [], retryAfterMs }: CeleryException): JsonText {
+  const wait = retryAfterMs === undefined ? '' : `,"exc_retry_after_ms":${retryAfterMs}`;
   const standardFields = `"exc_type":${JSON.stringify(type)},"exc_message":${messageText},"exc_module":${JSON.stringify(module)}`;
-  return `{${standardFields}${bases.length === 0 ? '' : `,"exc_bases":${JSON.stringify(bases)}`}}` as JsonText;
+  return `{${standardFields}${bases.length === 0 ? '' : `,"exc_bases":${JSON.stringify(bases)}`}${wait}}` as JsonText;
 }
 
 /** Formats an exception as Python does, `Boom('kaput', 42)`. Celery quotes an exception within another in this form. */

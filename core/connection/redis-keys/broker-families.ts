@@ -162,7 +162,19 @@ export const queueFamilies: readonly KeyFamily[] = [
     isFixed: true,
   },
   {
-    keys: ['arp:traffic', 'arp:traffic:failed'],
+    keys: [
+      'arp:traffic:throttled:<queue>',
+      'arp:traffic:throttled:<queue>$key$<key>',
+      'arp:traffic:throttled:<queue>$call$<id>.<retries>',
+    ],
+    holds: 'The pause and the pace of a queue or key with `throttle`, and the refusals of a call',
+    owner: 'a TaskQueue',
+    lifetime: 'a few minutes after the last pause; for a call, until it ends, or `giveUpAfter`',
+    cap: 'one for each queue, key and call that an API has refused in that time',
+    lingerSeconds: 3_600,
+  },
+  {
+    keys: ['arp:traffic', 'arp:traffic:failed', 'arp:traffic:throttle'],
     holds: 'The settings of each TaskQueue that workers and clients must follow, such as its limits',
     owner: 'a TaskQueue',
     lifetime: 'until the TaskQueue is deleted',

@@ -14,6 +14,15 @@ export function startingSoon(load: QueueLoad, rules: TrafficRules, nextInMs: num
   return { ...load, waiting, held: Math.min(load.held, starts - waiting) };
 }
 
+/**
+ * Returns the load of a queue that an API throttles. More pods would not get more calls accepted, so all its waiting
+ * tasks count as one, and as none during a long pause.
+ */
+export function throttledLoad(load: QueueLoad, nextInMs: number): QueueLoad {
+  const waiting = Math.min(load.waiting, isNextSoon(nextInMs) ? 1 : 0);
+  return { ...load, waiting, held: Math.min(load.held, isNextSoon(nextInMs) ? 1 - waiting : 0) };
+}
+
 /** Whether the rate limit of a queue allows its next task to start soon. */
 export function isNextSoon(nextInMs: number): boolean {
   return nextInMs <= SOON_MS;

@@ -1,6 +1,7 @@
 // The cluster-wide limits on a queue (pause, `maxInFlight`, rate limit, weight), the arithmetic of its rate limiter,
 // and the text in which the rules are stored in Redis. Workers of the last release read that text too.
 import { encodeKeyRules, parseKeyRules, type KeyRules } from './key-rules.ts';
+import type { ThrottleSettings } from './throttle.ts';
 
 /** The limits apply to all workers of the cluster together. */
 export interface TrafficRules {
@@ -19,6 +20,8 @@ export interface TrafficRules {
    * is not part of `encodeTrafficRules`, because workers take one message at a time from a queue that has such a text.
    */
   readonly keptFailures?: number;
+  /** `encodeTrafficRules` says only whether it is set. The settings are stored apart, as `storedThrottleText`. */
+  readonly throttle?: ThrottleSettings;
 }
 
 /** The state of a queue that its rules depend on. */
@@ -64,7 +67,7 @@ export function nextStartAfter(
   return Math.max(nextAtMs, nowMs - (burstOf(everyMs) - 1) * everyMs) + count * everyMs;
 }
 
-/** Inverse of `encodeTrafficRules`. */
+/** Inverse of `encodeTrafficRules`, without `throttle`. */
 export function parseTrafficRules(text: string): TrafficRules {
   const [, queueWide = text, sixth, byKey, reallyPaused = sixth] =
     /^((?:\d+ ){4}\d+) (\d) (.*\})(?: (\d))?$/s.exec(text) ?? [];
@@ -90,20 +93,32 @@ export function storedRulesText(rules: TrafficRules | undefined): string | undef
   return rules.keptFailures !== undefined && text === encodeTrafficRules({}) ? undefined : text;
 }
 
+export function storedThrottleText(rules: TrafficRules | undefined): string | undefined {
+  return rules?.throttle && JSON.stringify(rules.throttle);
+}
+
 /**
  * The rules as brokers store them: whether the queue is paused, `maxInFlight`, the microseconds between two tasks, and
- * the weight if it is not 1. A queue for canvases always has its weight, followed by a 1.
+ * the weight if it is not 1. A queue for canvases always has its weight, followed by a 1. So does one with
+ * `throttle`, followed by a 2.
  *
  * For a keyed queue the first number is always 1. Whether it really is paused follows as the sixth number, and then
  * `encodeKeyRules`. With `strictOrder`, `includeScheduled` or alternative key paths, the sixth number is 1 too, and the
  * real value comes last. Redis stores this format, and every worker reads it.
  */
-export function encodeTrafficRules({ byKey, ...rules }: TrafficRules): string {
-  if (byKey === undefined) return encodeQueueWideRules(rules);
-  const queueWide = encodeQueueWideRules({ ...rules, isPaused: true, weight: 1, takesCanvases: false });
+export function encodeTrafficRules(rules: TrafficRules): string {
+  const { byKey, weight = 1 } = rules;
+  const kind = kindOf(rules);
+  if (byKey === undefined)
+    return [encodeLimits(rules), ...(kind > 0 ? [weight, kind] : weight === 1 ? [] : [weight])].join(' ');
   const paused = rules.isPaused === true ? 1 : 0;
   const keyed = hasPauseLast(byKey) ? [1, encodeKeyRules(byKey), paused] : [paused, encodeKeyRules(byKey)];
-  return [queueWide, rules.weight ?? 1, 0, ...keyed].join(' ');
+  return [encodeLimits({ ...rules, isPaused: true }), weight, kind, ...keyed].join(' ');
+}
+
+function kindOf(rules: TrafficRules): number {
+  if (rules.throttle !== undefined) return 2;
+  return rules.takesCanvases === true && rules.byKey === undefined ? 1 : 0;
 }
 
 function hasPauseLast(rules: KeyRules): boolean {
@@ -112,10 +127,8 @@ function hasPauseLast(rules: KeyRules): boolean {
   return [...fields, ...uniqueFields].some((field) => field !== undefined);
 }
 
-function encodeQueueWideRules(rules: TrafficRules): string {
-  const { isPaused = false, maxInFlight = 0, everyMs = 0, weight = 1 } = rules;
-  const more = rules.takesCanvases === true ? [weight, 1] : weight === 1 ? [] : [weight];
-  return [isPaused ? 1 : 0, maxInFlight, Math.round(everyMs * 1_000), ...more].join(' ');
+function encodeLimits({ isPaused = false, maxInFlight = 0, everyMs = 0 }: TrafficRules): string {
+  return [isPaused ? 1 : 0, maxInFlight, Math.round(everyMs * 1_000)].join(' ');
 }
 
 /** Whether a text from `encodeTrafficRules` says that the operator takes canvases from the queue. */

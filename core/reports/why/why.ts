@@ -59,6 +59,7 @@ export type CauseName =
   | 'MaxRunning'
   | 'CanvasQueueFull'
   | 'RateLimit'
+  | 'Throttled'
   | 'KeyLimit'
   | 'EqualCall'
   | 'MaxParked'

@@ -35,6 +35,7 @@ export const parkedSchema = z
         'Suspended',
         'Eta',
         'StrictOrder',
+        'Throttled',
       ])
       .describe(
         'Why the task is waiting under spec.perKey or spec.unique of its TaskQueue. Turn: no per-key limit ' +
@@ -43,7 +44,7 @@ export const parkedSchema = z
           'in the field `survivor`. Merged: it does not run, and gets the outcome of the equal call. Outcome: ' +
           'the equal call has ended, and a worker must still copy the outcome to this task. Suspended: its ' +
           'Workflow is suspended. Eta: it is a deduplicated call whose eta has not been reached. StrictOrder: an ' +
-          'earlier task of its key is waiting for a retry.',
+          'earlier task of its key is waiting for a retry. Throttled: an API has refused a call of its key lately.',
       ),
     ...keyFields,
     ahead: count()

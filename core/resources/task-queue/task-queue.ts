@@ -11,6 +11,7 @@ import { keyedStatusFields, maxParkedSchema, perKeySchema, rateLimit, uniqueSche
 import { largeValuesSchema } from './large-values.ts';
 import { count, objectName, timestamp, positiveDuration } from '../scalar-schemas.ts';
 import { queueArgumentsSchema } from './queue-arguments.ts';
+import { throttledSchema, throttleSchema } from './throttle-fields.ts';
 import { canvasesSchema } from './queue-canvases.ts';
 import { queueRetrySchema } from '../workflow/retry.ts';
 import type { ObjectMetadata } from '../object-metadata.ts';
@@ -172,6 +173,7 @@ export const taskQueueSpecSchema = z
       .describe(
         "How many tasks of this queue may start in a second, minute or hour, across all pods: 10/s, 5/m or 100/h. The starts are evenly spaced. The limit is for the whole queue, whereas Celery's rate_limit is for each worker.",
       ),
+    throttle: throttleSchema.exactOptional(),
     perKey: perKeySchema.exactOptional(),
     unique: uniqueSchema.exactOptional(),
     maxParked: maxParkedSchema.exactOptional(),
@@ -231,6 +233,10 @@ export const taskQueueSpecSchema = z
         message:
           'perKey and unique cannot be combined with canvases; set them on the queues to which the tasks of the ' +
           'canvases are sent',
+      },
+      {
+        rule: '!has(self.canvases) || !has(self.throttle)',
+        message: 'throttle cannot be combined with canvases; set it on the queue of the tasks that call the API',
       },
       {
         rule: '!has(self.canvases) || !has(self.weight)',
@@ -300,6 +306,7 @@ export const taskQueueStatusSchema = z
       .exactOptional()
       .describe('Messages in the broker that no worker has received yet. Absent while it is not known.'),
     ...keyedStatusFields,
+    throttled: throttledSchema.exactOptional(),
     held: count()
       .exactOptional()
       .describe(

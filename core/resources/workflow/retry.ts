@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { objectName, positiveDuration, limitedDuration } from '../scalar-schemas.ts';
 
-const exceptionName = () =>
+export const exceptionName = (): z.ZodString =>
   z
     .string('must be text')
     .max(255, 'is longer than 255 characters')
@@ -28,7 +28,9 @@ export const retrySchema = z.strictObject(
       .describe('The wait before the first retry. It doubles for each further retry. The default is 1s.'),
     maxBackoff: positiveDuration()
       .exactOptional()
-      .describe('The longest wait between two attempts. The default is 10m.'),
+      .describe(
+        "The longest wait between two attempts. It also limits the wait for an error's Retry-After. The default is 10m.",
+      ),
     jitter: z
       .boolean('must be true or false')
       .exactOptional()

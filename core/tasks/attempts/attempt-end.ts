@@ -15,7 +15,7 @@ export function attemptEndOf(
   { isRetried, isStopping, nowMs }: { isRetried: boolean; isStopping?: boolean; nowMs: number },
 ): AttemptEnd {
   if (outcome.kind === 'Succeeded') return { attempt: 'Returned' };
-  if (outcome.kind === 'Requeued') return requeuedEndOf(outcome.loss !== undefined, isStopping === true);
+  if (outcome.kind === 'Requeued') return requeuedEndOf(outcome, isStopping === true);
   if (outcome.kind === 'Ignored') return { attempt: 'Ignored' };
   if (outcome.kind === 'Revoked') return { attempt: 'Stopped', error: outcome.reason };
   const error = errorOf(outcome).slice(0, eventLimits.errorCharacters).toWellFormed();
@@ -24,8 +24,12 @@ export function attemptEndOf(
   return { attempt: 'Retrying', error, untilMs: Math.round(nowMs + afterMs) };
 }
 
-function requeuedEndOf(isLost: boolean, isStopping: boolean): AttemptEnd {
-  if (isLost) return { attempt: 'Requeued', error: serverLostError };
+function requeuedEndOf({ loss, refusal }: Outcome & { kind: 'Requeued' }, isStopping: boolean): AttemptEnd {
+  if (refusal !== undefined) {
+    const error = `throttled by ${refusal.type}`.slice(0, eventLimits.errorCharacters).toWellFormed();
+    return { attempt: 'Requeued', error };
+  }
+  if (loss !== undefined) return { attempt: 'Requeued', error: serverLostError };
   return isStopping ? { attempt: 'Requeued', error: interruptedError } : { attempt: 'Requeued' };
 }
 

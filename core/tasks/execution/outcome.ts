@@ -20,6 +20,13 @@ export interface BinaryResult {
   readonly items: number | undefined;
 }
 
+/** An API has refused a call of a queue with `throttle`, with an error of this type. */
+export interface Refusal {
+  readonly type: string;
+  /** How long the call waits alone. With 0 it waits only for its queue. */
+  readonly delayMs: number;
+}
+
 /** How one execution of a task ended. */
 export type Outcome =
   /** `isReference`: the result is in the value store, and the text is a reference to `valueText`. */
@@ -45,10 +52,10 @@ export type Outcome =
   /** The task stores no result, whatever it did. A duplicate gets the `state` that its primary set before. */
   | { readonly kind: 'Ignored'; readonly state?: { readonly status: string; readonly resultText: JsonText } }
   /**
-   * The task has not ended. It asks for its message to be requeued, its batch has left it without an outcome, or with
-   * `loss`, its server has gone down.
+   * The task has not ended. It asks for its message to be requeued, its batch has left it without an outcome, its
+   * server has gone down (`loss`), or an API has refused it (`refusal`).
    */
-  | { readonly kind: 'Requeued'; readonly isFromBatch?: true; readonly loss?: Loss }
+  | { readonly kind: 'Requeued'; readonly isFromBatch?: true; readonly loss?: Loss; readonly refusal?: Refusal }
   /** No errback is called. The reason is `expired` or `revoked` before the task ran, `terminated` while it ran. */
   | { readonly kind: 'Revoked'; readonly reason: string }
   | { readonly kind: 'NotRegistered' }

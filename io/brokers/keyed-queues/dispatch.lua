@@ -163,13 +163,16 @@ local function openDispatch(keyQueues, store, messages, roundRobin, dedup, direc
   local function startsOfKey(key, withinMs)
     local byRate = intervalUs > 0 and key ~= NO_KEY and math.floor((nowUs + withinMs * 1000 - roundRobin.nextStartOf(key)) / intervalUs) + 1
       or math.huge
+    -- More pods would not get more calls accepted, so a throttled key asks for one slot at most.
+    local pace = keyQueues.paceOf(key)
+    if pace then byRate = math.min(byRate, pace.waitMs() <= withinMs and 1 or 0) end
     return math.max(0, math.min(call('ZCARD', roundRobin.keyQueueOf(key)), roundRobin.freePermitsOf(key), byRate))
   end
 
   -- Returns how many tasks the per-key limits allow to start within this time. All duplicates count as one.
   function keyQueues.startsWithin(withinMs)
     local starts = dedup.nextMerged() and 1 or 0
-    if maxInFlight == 0 and intervalUs == 0 then return starts + state.lined end
+    if maxInFlight == 0 and intervalUs == 0 and not store.openPace then return starts + state.lined end
     local ofKeys = startsOfKey(NO_KEY, withinMs)
     for set, upTo in pairs({[roundRobin.newcomersKey] = '+inf', [roundRobin.rotationKey] = '+inf',
       [roundRobin.laterKey] = digits(now + withinMs)}) do

@@ -22,6 +22,7 @@
 -- The set `BrokerKeys.keyedQueues` lists the queues for which any of these Redis keys exist.
 
 --include ../redis/wake-worker.lua
+--include ../throttling/has-throttle.lua
 --include ../../redis/bounded-writes.lua
 
 -- Whether a string from `encodeTrafficRules` contains key rules.
@@ -33,6 +34,7 @@ local function hasKeyRules(rule) return rule and string.find(rule, '{', 1, true)
 -- Each included part defines one function, which gets all that it uses as arguments. The parts are included inside this
 -- function, so that queues without keys do not pay for creating them.
 local function openKeyQueues(prefix, queue, rule, time)
+--include ../throttling/pace.lua
 --include store.lua
 --include read-message.lua
 --include key-encodings.lua
@@ -51,6 +53,7 @@ local function openKeyQueues(prefix, queue, rule, time)
   local keyQueues = {}
   local store = openStore(keyQueues, prefix, queue, rule, time)
   store.allowBoundedWrites, store.mayRefuseMidway, store.wakeWorker = allowBoundedWrites, mayRefuseMidway, wakeWorker
+  store.openPace = hasThrottle(rule) and openPace
   local messages = openMessageReader(store)
   local encodings = openKeyEncodings(keyQueues, store, messages)
   local appHeaders = openApplicationHeaders(messages)

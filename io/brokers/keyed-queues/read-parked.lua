@@ -55,6 +55,10 @@ local function openParked(prefix, queue)
   local function factsInKeyQueue(key, ahead)
     local running = keyQueues.runningOf(key)
     local facts = {reason = 'Turn', ahead = ahead, running = running}
+    if keyQueues.paceOf(key) then
+      facts.reason, facts.soonestMs = 'Throttled', keyQueues.paceOf(key).waitMs()
+      return facts
+    end
     if key == '' then return facts end
     local startUs = intervalUs > 0 and keyQueues.lastStartOf(key) + intervalUs or 0
     if maxInFlight > 0 and running >= maxInFlight then

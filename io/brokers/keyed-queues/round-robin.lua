@@ -7,7 +7,7 @@
 --   a sequence number.
 -- - turns (`rotation` in the code): keys that have been served or had to wait. Scored like `newcomers`.
 -- - full: keys that have `maxInFlight` tasks in flight.
--- - later: keys that wait for their rate limit. Scored by the millisecond at which the next task may start.
+-- - later: keys that wait for their rate limit or throttle. Scored by the millisecond at which the next task may start.
 -- Each round serves every key once, newcomers first. A round covers the entries up to the sequence number `roundEnd` of
 -- its rank. So a quiet key does not wait for a busy one that was just served, and a stream of new keys cannot starve an
 -- old one.
@@ -77,6 +77,15 @@ local function openRoundRobin(keyQueues, store, encodings)
     return math.max(lastStartOf(key) + intervalUs, nowUs - burstUs)
   end
 
+  -- Returns the pace of a key that an API has refused lately (`pace.lua`), or false.
+  local paces = {}
+  local function paceOf(key)
+    if not store.openPace then return false end
+    if paces[key] == nil then paces[key] = store.openPace(prefix .. 'THROTTLED_KEY' .. store.queue .. '$key$' .. key, now) or false end
+    return paces[key]
+  end
+  keyQueues.paceOf = paceOf
+
   -- If a key may not start a task now, moves it to `full` or `later`. Returns whether it did.
   local function isHeldBack(key)
     if freePermitsOf(key) <= 0 then
@@ -86,7 +95,7 @@ local function openRoundRobin(keyQueues, store, encodings)
       end
       return call('ZADD', full, '0', key)
     end
-    local startUs = nextStartOf(key)
+    local startUs = math.max(nextStartOf(key), paceOf(key) and nowUs + paceOf(key).waitMs() * 1000 or 0)
     return startUs > nowUs and call('ZADD', later, digits(math.ceil(startUs / 1000)), key)
   end
 
@@ -167,6 +176,7 @@ local function openRoundRobin(keyQueues, store, encodings)
     end
     store.callLater('HSET', startingPermits, tag, cjson.encode({key, entry.attempt, entry.call}))
     call('HINCRBY', running, key, '1')
+    if paceOf(key) then paceOf(key).record(1) end
     local startUs = nextStartOf(key)
     if entry.attempt ~= '' then
       store.callLater('HSET', taken, entry.attempt, format('%d\n%d\n', entry.score, startUs) .. worker .. '\n' .. tag)
@@ -236,7 +246,7 @@ local function openRoundRobin(keyQueues, store, encodings)
 
   -- Returns keys to the round-robin when their rate limit allows it, or when the limits have changed.
   local function rejoinDueKeys(maxKeys)
-    local limits = maxInFlight .. ' ' .. digits(intervalUs)
+    local limits = maxInFlight .. ' ' .. digits(intervalUs) .. (store.openPace and ' throttle' or '')
     if state.limits ~= limits then
       store.allowBoundedWrites(store.textsKey)
       call('ZUNIONSTORE', later, 2, later, full, 'WEIGHTS', 0, 0)

@@ -5,6 +5,7 @@ import {
   nextStartAfter,
   startsWithin,
   storedRulesText,
+  storedThrottleText,
   type TrafficRules,
 } from '#core/queues/traffic/traffic-rules.ts';
 import { weightedShuffle } from '#core/queues/traffic/weighted-order.ts';
@@ -47,7 +48,7 @@ export class MemoryTraffic {
         {
           text: storedRulesText(each) ?? '',
           nextInMs: nextInMs(queue),
-          ...defined({ keptFailures: each.keptFailures }),
+          ...defined({ keptFailures: each.keptFailures, throttle: storedThrottleText(each) }),
         },
       ]),
     );

@@ -3,7 +3,7 @@
 // `unique`) are in Redis, and are taken first.
 import type { TaskMessage } from '#core/celery/task-message.ts';
 import { processTimers } from '../../process-timers.ts';
-import type { Consumer, ControlHandler, Delivery, Settlement } from '../broker.ts';
+import type { Consumer, ControlHandler, Delivery, Settlement, Throttle } from '../broker.ts';
 import { BrokerKeys } from '../broker-keys.ts';
 import { workerTagPrefix } from '../delivery-tag.ts';
 import type { RunningPrimaries, PrimaryEnd } from '../keyed-queues/key-queues.ts';
@@ -210,6 +210,10 @@ class ConsumerOnRabbit implements RabbitConsumer {
     // as a copy.
     await this.#redisConsumer.requeue(deliveries);
     this.#claimed.release(deliveries.flatMap(({ tag }) => this.#claimed.find(tag)));
+  }
+
+  get throttle(): Throttle | undefined {
+    return this.#redisConsumer.throttle;
   }
 
   get survivors(): RunningPrimaries | undefined {

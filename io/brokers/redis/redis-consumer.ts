@@ -18,6 +18,7 @@ import { RedisKeyQueues } from '../keyed-queues/redis-key-queues.ts';
 import { clearSuspectsLua, listTagsLua, requeueLua } from '../lua-scripts.ts';
 import { messagePriority } from '../message-text.ts';
 import { afterStoring, type WorkerSchedule } from '../schedule.ts';
+import { CallReports } from '../throttling/call-reports.ts';
 import { withBrokerErrors } from './broker-errors.ts';
 import { readTags, readUnackedEntries } from './in-flight/unacked-entries.ts';
 import {
@@ -89,6 +90,7 @@ function keyedStateOf({ againMs, parking }: RedisConsumer): 'NotKeyed' | 'Empty'
 class ConsumerOnRedis implements RedisConsumer {
   readonly incarnation: string;
   readonly schedule: WorkerSchedule;
+  readonly throttle: CallReports;
   isCordoned = false;
   isDrained = false;
   isFreeingSlots = false;
@@ -124,6 +126,7 @@ class ConsumerOnRedis implements RedisConsumer {
     this.#keys = new BrokerKeys(options.prefix);
     this.incarnation = incarnation;
     this.#lists = lists;
+    this.throttle = new CallReports(options);
     this.#claims = new RedisClaims({
       ...options,
       keys: this.#keys,
@@ -168,7 +171,8 @@ class ConsumerOnRedis implements RedisConsumer {
     const claimed = await this.#claims.claimMessages({ most: maxMessages, first, atWork, isAhead });
     this.#isReplyMissing = false;
     this.isCordoned = claimed === undefined;
-    const { deliveries, leavesSome, isFreeingSlots, left, againMs, parking } = claimed ?? emptyClaimResult;
+    const { deliveries, leavesSome, isFreeingSlots, left, againMs, parking, throttles } = claimed ?? emptyClaimResult;
+    this.throttle.learn(throttles);
     this.left = left;
     this.parking = parking;
     this.againMs = againMs;

@@ -21,6 +21,7 @@ end
 local prefix = ARGV[1]
 --include schedule-functions.lua
 --include due-position.lua
+--include ../throttling/pace.lua
 --include ../rabbitmq/held-etas.lua
 
 -- One call stops after about this many bytes.
@@ -81,6 +82,8 @@ function operations.store()
         redis.call('HDEL', inFlight, tag)
         redis.call('ZREM', index, tag)
         refundStart(queue)
+        local pace = openPace(prefix .. 'THROTTLED_KEY' .. queue, now)
+        if pace then pace.refund() end
       end
     end
   end
@@ -103,7 +106,9 @@ function operations.release()
     local _, due, leased = keysOf(queue)
     local hasRevokes, closers = redis.call('EXISTS', revoked) == 1, {}
     -- In a queue with key rules (`hasKeyRules`), a due message must not overtake the waiting messages of its key.
-    local keepsOrder = isKeyed(queue)
+    -- Nor while a throttle awaits its trial call, or two calls that are always refused would be the only trials.
+    local pace = openPace(prefix .. 'THROTTLED_KEY' .. queue, now)
+    local keepsOrder = isKeyed(queue) or pace and pace.awaitsTrial
     for _, entryId in ipairs(redis.call('ZRANGEBYSCORE', from, '-inf', upTo, 'LIMIT', 0, remaining)) do
       if bytes > BATCH_BYTES then break end
       local text, name, list, cutoffMs = read(queue, entryId)

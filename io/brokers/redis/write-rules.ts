@@ -1,7 +1,7 @@
 // Stores the traffic rules (pause, concurrency and rate limits) of queues in Redis, where the scripts with which
 // workers take messages enforce them. The operator calls it when a TaskQueue changes.
 import type { Redis } from 'ioredis';
-import { storedRulesText, type TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
+import { storedRulesText, storedThrottleText, type TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { redisScript } from '../../redis/redis-script.ts';
 import type { BrokerKeys } from '../broker-keys.ts';
 import { withBrokerErrors } from './broker-errors.ts';
@@ -18,6 +18,8 @@ export async function writeRules(
     keys.wakeList(queue),
     storedRulesText(each) ?? '',
     each?.keptFailures ?? '',
+    storedThrottleText(each) ?? '',
   ]);
-  if (args.length > 0) await withBrokerErrors(writeAll.run(client, [keys.traffic, keys.keptFailures], args));
+  if (args.length > 0)
+    await withBrokerErrors(writeAll.run(client, [keys.traffic, keys.keptFailures, keys.throttleSettings], args));
 }

@@ -3,7 +3,7 @@
 import { errorText } from '#core/base/error-text.ts';
 import type { TaskQueue } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { storedRulesText, type TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
+import { storedRulesText, storedThrottleText, type TrafficRules } from '#core/queues/traffic/traffic-rules.ts';
 import { BrokerUnavailable } from '#io/brokers/broker.ts';
 import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import { stateForQueues, type ConnectionFailure, type ConnectionRef } from '../../connections/connection-state.ts';
@@ -78,7 +78,9 @@ export function changedRules(
 }
 
 function areStored(desired: TrafficRules | undefined, stored: StoredRules | undefined): boolean {
-  return (stored?.text ?? '') === (storedRulesText(desired) ?? '') && stored?.keptFailures === desired?.keptFailures;
+  const { text = '', keptFailures, throttle } = stored ?? {};
+  const hasSameText = text === (storedRulesText(desired) ?? '');
+  return hasSameText && keptFailures === desired?.keptFailures && throttle === storedThrottleText(desired);
 }
 
 /**

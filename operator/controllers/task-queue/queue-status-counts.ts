@@ -38,11 +38,20 @@ export function statusCountsOf({ spec }: TaskQueue, queueName: string, observati
     scheduledInRabbitMQ: heldEtasIn(reading, queueName) || undefined,
     dead: countIn(reading.dead, queueName),
     workers: flow.workers,
+    throttled: throttledIn(reading, queueName),
     ...keyQueueCountsOf(reading, queueName, spec),
   });
   // The operator takes canvases itself and does not count them, so a canvas queue has no rates.
   const hasRates = spec.canvases === undefined && elsewhere === 0;
   return { waiting: waiting + handedOut, held, ...others, ...(hasRates ? ratesOf(flow, nowMs) : {}) };
+}
+
+function throttledIn({ rules }: DepthReading, queueName: string): StatusCounts['throttled'] {
+  const throttled = rules?.get(queueName)?.throttled;
+  if (throttled === undefined) return undefined;
+  const { error, sinceMs, pausedUntilMs } = throttled;
+  const pausedUntil = pausedUntilMs === undefined ? undefined : formatConditionTime(pausedUntilMs);
+  return { error, since: formatConditionTime(sinceMs), ...defined({ pausedUntil }) };
 }
 
 function keyQueueCountsOf(

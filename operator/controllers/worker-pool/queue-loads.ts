@@ -3,8 +3,9 @@
 import { defined } from '#core/base/defined.ts';
 import { startableKeyedLoad } from '#core/pools/scaling/keyed-demand.ts';
 import type { QueueLoad } from '#core/pools/scaling/divide-demand.ts';
-import { startingSoon } from '#core/pools/scaling/starting-soon.ts';
+import { startingSoon, throttledLoad } from '#core/pools/scaling/starting-soon.ts';
 import { parseTrafficRules } from '#core/queues/traffic/traffic-rules.ts';
+import type { StoredRules } from '#io/brokers/broker-depths.ts';
 import { type DepthReading, hasUnseenTask, takenFromQueues } from '../../maintenance/depths/depth-reading.ts';
 
 interface LoadSources {
@@ -44,9 +45,9 @@ function applyQueueLimits(queue: string, load: QueueLoad, { reading, tasksPerSlo
   if (stored === undefined) return load;
   const rules = parseTrafficRules(stored.text);
   const keyQueues = reading.keyQueues?.get(queue);
-  if (rules.byKey === undefined) return startingSoon(load, rules, stored.nextInMs);
+  if (rules.byKey === undefined) return startableLoad(load, stored);
   const byKey = startableKeyedLoad(load, { rules: rules.byKey, keyQueues, tasksPerSlot: tasksPerSlotOf(queue) });
-  const soon = startingSoon(byKey, rules, stored.nextInMs);
+  const soon = startableLoad(byKey, stored);
   // Merged duplicates bypass the limits of their queue, so they need a worker. A worker also parks messages when the
   // operator cannot.
   const needsOneWorker =
@@ -54,13 +55,20 @@ function applyQueueLimits(queue: string, load: QueueLoad, { reading, tasksPerSlo
   return needsOneWorker ? { ...soon, waiting: Math.max(1, soon.waiting) } : soon;
 }
 
+/** Applies the limits of the whole queue. A throttled key is already left out of `KeyQueuesLoad.startable`. */
+function startableLoad(load: QueueLoad, { text, nextInMs, throttled }: StoredRules): QueueLoad {
+  const soon = startingSoon(load, parseTrafficRules(text), nextInMs);
+  return throttled === undefined || throttled.isByKey === true ? soon : throttledLoad(soon, nextInMs);
+}
+
 /**
  * Maximum number of predicted tasks that the rules of a queue would let start at once. They may all have the same key.
  */
 export function maxStartsOf(reading: DepthReading, queue: string, inFlight: QueueLoad['inFlight']): number {
-  const rules = parseTrafficRules(reading.rules?.get(queue)?.text ?? '');
+  const stored = { text: '', ...reading.rules?.get(queue), nextInMs: 0 };
+  const rules = parseTrafficRules(stored.text);
   const perKeyRules = defined({ maxInFlight: rules.byKey?.maxInFlight, everyMs: rules.byKey?.everyMs });
-  const all = startingSoon({ waiting: Number.MAX_SAFE_INTEGER, held: 0, inFlight }, rules, 0);
+  const all = startableLoad({ waiting: Number.MAX_SAFE_INTEGER, held: 0, inFlight }, stored);
   return startingSoon({ ...all, inFlight: new Map() }, perKeyRules, 0).waiting;
 }
 
@@ -80,6 +88,6 @@ export function limitsOf(reading: DepthReading, queue: string, load: QueueLoad, 
   const all = { ...load, waiting: Number.MAX_SAFE_INTEGER, held: 0 };
   return {
     throttled: isThrottled ? startable + own : 0,
-    usableSlots: own + startingSoon(all, parseTrafficRules(stored.text), 0).waiting,
+    usableSlots: own + startableLoad(all, { ...stored, nextInMs: 0 }).waiting,
   };
 }

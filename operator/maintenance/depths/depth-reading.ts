@@ -119,11 +119,12 @@ function outagesOf({ outages }: DepthReading): Iterable<string> {
 function isQueueUnchanged(queue: string, before: DepthReading, after: DepthReading): boolean {
   if (hasUnseenTask(before, queue) !== hasUnseenTask(after, queue)) return false;
   const [one, other] = [before, after].map(({ waiting, held, scheduled, schedule, dead, full, rules, keyQueues }) => {
-    const rule = rules?.get(queue);
+    const { nextInMs = 0, ...rule } = { ...rules?.get(queue) };
     // Pods for the next task must start in time, even if nothing else changes on the queue.
-    const isSoon = isNextSoon(rule?.nextInMs ?? 0);
+    const isSoon = isNextSoon(nextInMs);
     const counts = [waiting, held, scheduled, schedule?.counts, schedule?.held, dead].map((each) => each?.get(queue));
-    return [...counts, full?.has(queue) ?? false, rule?.text, isSoon, JSON.stringify(keyQueues?.get(queue))];
+    const details = JSON.stringify([keyQueues?.get(queue), rule]);
+    return [...counts, full?.has(queue) ?? false, isSoon, details];
   });
   const isMaintenanceUnchanged = before.failingMaintenance?.has(queue) === after.failingMaintenance?.has(queue);
   return isMaintenanceUnchanged && one?.every((value, at) => value === other?.[at]) === true;

@@ -28,6 +28,7 @@ from ..consuming.call_state import state_of
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.intake import Intake
 from ..consuming.running_tasks import is_batched
+from ..consuming.throttle import Throttle
 from ..dead_letters.writer import encode_dead_letter, keep_dead_letter, message_in
 from ..endings.ending import Ending
 from ..endings.raised_errors import brief
@@ -62,6 +63,7 @@ class Admission:
     buffers: Buffers
     batcher: Batcher
     ended_steps: EndedSteps
+    throttle: Throttle
     _unused_slots: int = 0
 
     def admit_to_batch(self, await_slot: Callable[..., Any], worker: WorkController, request: Request) -> Any:
@@ -84,6 +86,7 @@ class Admission:
 
     def _decide(self, worker: WorkController, request: Request) -> bool:
         self.requests.watch(request)  # A task's own Strategy need not make its requests through the hook.
+        self.throttle.mark(request)
         try:
             return self._may_run(worker, request)
         except REDIS_ERRORS as error:

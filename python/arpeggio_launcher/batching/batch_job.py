@@ -26,7 +26,7 @@ from ..pod_status import log
 from .call_variables import agreed_by, assign, is_equal
 from .calls import Call, has_first_hooks, send_signal
 from .journal import Journal
-from .shared_runs import SharedRequest, SharedRuns
+from .shared_runs import NeedsOwnRun, SharedRequest, SharedRuns
 
 
 class Order(NamedTuple):
@@ -150,21 +150,37 @@ class BatchJob:
             if parts and parts.dead_contexts.check(task, 'a batch', error):
                 raise Interrupted
             self._check_time(self._journal.stage_began_at)
-            if error is not None:
-                return error
-            outcome.update(retval=values, state=states.SUCCESS)
+            if error is None:
+                outcome.update(retval=values, state=states.SUCCESS)
+                self._report_success(calls, values, began)
+            else:
+                refused = self._refusal_of(calls, error, began)
+                if refused is None:
+                    return error
+                values = [refused] * len(calls)
             for call, value in zip(calls, values):
                 call.value = value
                 call.traceback = value.__traceback__ if isinstance(value, Exception) else None
             calls = self._enter(calls)
             if parts:
-                parts.replacement.has_succeeded = True
                 parts.batch_results.store(task, calls, time.monotonic() - began, self._order.wants_reprs)
                 self._report([call for call in calls if call.end])
             for call in calls:
                 if not call.end and self._enter([call]):
                     self._finish(call)
         return None
+
+    def _report_success(self, calls: list[Call], values: list[Any], began: float) -> None:
+        if self._parts:
+            self._parts.replacement.has_succeeded = True
+            accepted = [call.request for call, value in zip(calls, values) if not isinstance(value, Exception)]
+            self._parts.throttle.report_success(self._task, accepted, began)
+
+    def _refusal_of(self, calls: list[Call], error: Exception, began: float) -> Exception | None:
+        """A batch that an API has refused returns whole, also if the function has asked for a retry because of that."""
+        cause = error.__context__ if isinstance(error, NeedsOwnRun) else error
+        requests = [call.request for call in calls]
+        return self._parts.throttle.refusal_of(self._task, requests, began, cause) if self._parts else None
 
     def _finish(self, call: Call) -> None:
         with self._logging([call]):

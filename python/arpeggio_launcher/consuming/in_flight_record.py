@@ -58,6 +58,8 @@ class InFlightRecord:
         self.to_remove: set[str] = set()
         # Whether the latest claim has chosen this worker to free its slots for a suspect (`suspects.lua`).
         self.is_freeing_slots = False
+        # The queues that a claim has reported to have `throttle`.
+        self.throttled_queues: set[str] = set()
         # The arguments of the HSETNX that registers this record.
         self.enlisting = (prefix + shared.UNACKED_SETS_KEY, self.name, about)
         self._counter = (prefix + shared.STARTS_KEY + pod.uid, start)

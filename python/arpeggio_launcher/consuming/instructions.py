@@ -57,6 +57,9 @@ class Instructions:
         """Whether the queue has `perKey` or `unique`. Only those rules contain a JSON object."""
         return b'{' in self.queue_rules.get(queue, b'')
 
+    def has_throttle(self, queue: str) -> bool:
+        return self.queue_rules.get(queue, b'').split()[4:5] == [b'2']
+
     def weight_of(self, queue: str) -> int:
         fields = self.queue_rules.get(queue, b'').split()
         return int(fields[3]) if len(fields) > 3 else 1

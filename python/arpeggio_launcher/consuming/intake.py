@@ -131,6 +131,10 @@ class Intake(ABC):
         """Adds headers to the message of a lost attempt. Returns False if Celery still has to requeue it."""
 
     @abstractmethod
+    def return_refused(self, request: Request, eta: str | None) -> None:
+        """Requeues a call that an API has refused, at the front or with this eta. Any thread calls it."""
+
+    @abstractmethod
     def expect_settlement(self, request: Request, returns: bool) -> None:
         """Celery's loop is about to acknowledge or requeue the message. A broken connection may drop that call."""
 

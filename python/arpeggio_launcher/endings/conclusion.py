@@ -11,6 +11,7 @@ from __future__ import annotations
 
 import time
 from dataclasses import dataclass, field
+from datetime import datetime, timedelta, timezone
 from typing import TYPE_CHECKING
 
 from celery import signals, uuid
@@ -20,6 +21,7 @@ from celery.worker.request import Request
 
 from ..consuming.call_state import state_of
 from ..consuming.running_tasks import is_merged, unsettled_requests
+from ..consuming.throttle import Refused
 from ..pod_status import log
 from ..shared_with_operator import INTERRUPTED_ERROR, SENT_AGAIN_HEADER, STOP_WAIT_SECONDS
 from ..suspects.losses import PoisonMessage
@@ -141,6 +143,9 @@ class Conclusion:
             self.intake.on_permit_released()
 
     def _decide(self, request: Request, ending: Ending) -> None:
+        if isinstance(ending.error, Refused):  # `report-call.lua` limits how often that happens.
+            ending.state, ending.details, ending.traceback = 'Requeued', {'error': ending.error.reason}, None
+            return
         if ending.settlement is Settlement.REQUEUE or (isinstance(ending.error, Reject) and ending.error.requeue):
             self._requeue_or_fail(request, ending)
             return
@@ -179,7 +184,10 @@ class Conclusion:
 
     def _settle(self, request: Request, ending: Ending) -> None:
         settlement = ending.settlement
-        if settlement is Settlement.REQUEUE:
+        if isinstance(ending.error, Refused):
+            delay = timedelta(milliseconds=ending.error.delay_ms)
+            self.intake.return_refused(request, (datetime.now(timezone.utc) + delay).isoformat() if delay else None)
+        elif settlement is Settlement.REQUEUE:
             request.reject(requeue=True)
         elif settlement and is_merged(request):  # A dead-letter exchange gets only the primary call.
             request.acknowledge()

@@ -35,11 +35,13 @@ from .existing_queues import auto_deleted_queues
 from .expiring_members import ExpiringMembers
 from .held_etas import HeldEtas
 from .held_messages import HeldMessages, may_be_repeated_call
+from .paced_messages import PacedMessages
 from .prefetch_count import PrefetchCount
 from .queue_limits import QueueLimits
 from .rabbit_record import RELEASED, Batching, RabbitRecord, Reply, Verdict, may_be_copy
 from .record_batcher import PERMIT_SECONDS
 from .redis_outage import RedisOutage
+from .republish import republish
 from .silence_watch import SilenceWatch
 from .subscriptions import Subscriptions
 
@@ -62,6 +64,7 @@ class RabbitIntake(Intake):
     # Celery's consumer, and what it would do with a request. Both are known once the worker has connected.
     _consumer: Consumer = None
     _dispatch: Callable[[Request], None]
+    _paced: PacedMessages
 
     def __init__(
         self,
@@ -106,6 +109,7 @@ class RabbitIntake(Intake):
             self._consumer, self._dispatch = consumer, consumer.on_task_request
             consumer.on_task_request = self._take
         self._surplus, self._blocked = [], []
+        self._paced = PacedMessages(consumer.timer, self._take)
         self._has_broadcasts = bool(broadcast_queues_of(consumer.app))
         self._subscriptions = Subscriptions(None, self._limits)
         start(step, consumer)
@@ -183,6 +187,14 @@ class RabbitIntake(Intake):
         request.message.is_unbegun = True  # The delivery limit of a quorum queue must not count it: see `republish.py`.
         return False
 
+    def return_refused(self, request: Request, eta: str | None) -> None:
+        message = request.message
+        message.is_unbegun = True  # A refusal must not count towards the delivery limit: see `republish.py`.
+        if eta:
+            message.headers['eta'] = eta
+            republish(message)
+        request.reject(requeue=True)
+
     def expect_settlement(self, request: Request, returns: bool) -> None:
         if not returns and not request.task.acks_late:
             self._acknowledged_early.append((self.tag_of(request) or tag_of(request.message)).rstrip(RELEASED))
@@ -250,7 +262,7 @@ class RabbitIntake(Intake):
         elif self._must_wait(request) and _may_requeue(request) and not self._passes_ahead(request):
             # A message that must not be requeued waits in the pool instead, so the in-flight record has it.
             self._surplus.append(Waiting(request, since or time.monotonic()))
-        elif self._enter(request):
+        elif self._enter(request, since or time.monotonic()):
             self._begin(request)
         else:
             self._refill_soon()
@@ -264,9 +276,11 @@ class RabbitIntake(Intake):
         self._dispatched.add(request)
         self._dispatch(request)
 
-    def _enter(self, request: Request) -> bool:
+    def _enter(self, request: Request, since: float) -> bool:
         """Adds the message to the in-flight record if its task may begin. Otherwise holds, drops or requeues it."""
         queue = self.queue_of(request)
+        if self._paced.join(request, queue, since):
+            return False
         self._entering += 1
         try:
             verdict, again_ms, _ = self._record(request, queue)
@@ -285,8 +299,7 @@ class RabbitIntake(Intake):
             with contextlib.suppress(*REDIS_ERRORS):
                 self._instructions.take_rules(self._in_flight.read_rules())
         elif verdict is Verdict.SHUT:
-            self._limits.mark_shut(queue, again_ms)
-            self._leave_shut_queue(request, queue)
+            self._wait_for_limit(Waiting(request, since), queue, again_ms)
         elif verdict in (Verdict.COPY, Verdict.ENDED):
             state.task_ready(request)
             request.acknowledge()
@@ -313,7 +326,11 @@ class RabbitIntake(Intake):
         is_near_suspect = self._isolation.running or self._isolation.waiting
         return not (is_near_suspect or self._consumer.task_buckets.get(request.task.name))
 
-    def _leave_shut_queue(self, request: Request, queue: str) -> None:
+    def _wait_for_limit(self, waiting: Waiting, queue: str, again_ms: int) -> None:
+        request = waiting.request
+        if self._instructions.has_throttle(queue) and self._paced.hold(request, queue, waiting.since, again_ms):
+            return
+        self._limits.mark_shut(queue, again_ms)
         self._subscriptions.leave(queue)
         # A subscription that stays would get the message again at once.
         if _may_requeue(request) and queue not in auto_deleted_queues:

@@ -94,6 +94,17 @@ class KeyedIntake(RabbitIntake):
         self._keyed.add_headers(request.message, marks)
         return not self.give_back([request])
 
+    def return_refused(self, request: Request, eta: str | None) -> None:
+        if not _is_keyed(request):
+            super().return_refused(request, eta)
+            return
+        if eta:
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._keyed.add_headers(request.message, {'eta': eta})
+        request.acknowledged = True
+        self.abandon(request)
+        self.on_permit_released()
+
     def hold_until_eta(self, request: Request, held: HeldEta) -> bool:
         if not _is_keyed(request):
             self.etas.add(request, held)

@@ -22,9 +22,11 @@ class QueueLimits:
         return queue in self._instructions.queue_rules
 
     def is_unlimited(self, queue: str) -> bool:
-        """A rule that begins with three zeros has no pause, limit or key, but only a weight."""
+        """A rule that begins with three zeros has no pause, limit or key, but only a weight or a throttle."""
         rule = self._instructions.queue_rules.get(queue, b'0 0 0')
-        return rule.startswith(b'0 0 0') and queue not in self._shut_until
+        return (
+            rule.startswith(b'0 0 0') and queue not in self._shut_until and not self._instructions.has_throttle(queue)
+        )
 
     def is_keyed_queue(self, queue: str) -> bool:
         return self._instructions.has_key_rules(queue)

@@ -90,6 +90,8 @@ class HeldMessages:
         self._known_below, self.request = request.first + request.most, None
         facts = json.loads(reply[0])
         self._in_flight.is_freeing_slots = 'makesRoom' in facts
+        if 'throttles' in facts:
+            self._in_flight.throttled_queues.update(facts['throttles'])
         if 'withdrawn' in facts:
             remember_revoked(messages[at].text for at in facts['withdrawn'])
         if 'lined' in facts:

@@ -180,6 +180,14 @@ class RedisIntake(Intake):
         self.on_permit_released()
         return has_left
 
+    def return_refused(self, request: Request, eta: str | None) -> None:
+        if eta:
+            with contextlib.suppress(*REDIS_ERRORS):
+                self._in_flight.add_headers(self.tag_of(request), {'eta': eta})
+        request.acknowledged = True
+        self.give_back([request])
+        self.on_permit_released()
+
     def expect_settlement(self, request: Request, returns: bool) -> None:
         tag = request.message.delivery_tag
         if not returns:

@@ -1,5 +1,6 @@
 """Stores the base classes of a step's exception beside its name, so that `retry.for` matches subclasses. If Celery has
-replaced the exception, the name and message of the original are stored too.
+replaced the exception, the name and message of the original are stored too. So is its Retry-After, for
+the wait before a retry.
 
 `core/runs/workflow/state/failure.ts` reads these fields. Celery's clients ignore them.
 """
@@ -15,6 +16,7 @@ from celery import current_task, states
 from celery.backends.base import Backend
 
 from ..endings.raised_errors import message_of, original_of
+from ..http_errors import retry_after_ms
 from ..shared_with_operator import MAX_TRACEBACK_CHARACTERS
 from ..step_ids import is_of_workflow
 
@@ -30,12 +32,16 @@ def record_base_classes(
 
 
 def _fields_of(exc: BaseException) -> dict[str, Any]:
-    original, fields = original_of(exc), {}
+    original = original_of(exc)
+    fields: dict[str, Any] = {}
     raised: type = type(original)
     if raised.__module__ != 'builtins':  # The operator knows those.
         others = [each for each in raised.__mro__ if each not in (type(exc), Exception, BaseException, object)]
         bases = [*(f'{each.__module__}.{each.__qualname__}' for each in others), *exported_names(raised)]
         fields = {'exc_bases': bases} if bases else {}
+    wait_ms = retry_after_ms(original)
+    if wait_ms:
+        fields['exc_retry_after_ms'] = wait_ms
     if original is exc:
         return fields
     message = message_of(original)[:MAX_TRACEBACK_CHARACTERS]

@@ -25,7 +25,7 @@ async function stacksIn(pool: Pool, broker: Broker, tasks: readonly string[], en
   return JSON.parse(await runPython(options, `import layers; layers.print_stacks(${JSON.stringify(tasks)})`));
 }
 
-const outer = 'step_endings around_tasks primary_calls dead_contexts';
+const outer = 'step_endings around_tasks primary_calls dead_contexts throttle';
 const inner = 'errbacks arguments halves';
 
 function expectedIn(pool: Pool, broker: Broker): Record<string, string> {

@@ -10,6 +10,7 @@ import { sharedCallOf } from '../../tasks/calls/shared-call.ts';
 import { Splitter } from '../../tasks/calls/splitter.ts';
 import type { CallRunner, CallSupport, RunsBatch } from '../runners/call-runner.ts';
 import { TaskExecution } from '../task-execution.ts';
+import type { EndedCalls } from '../throttled-calls.ts';
 import type { WorkerPorts } from '../worker-ports.ts';
 import { HOLD_MS } from './overlap.ts';
 
@@ -34,6 +35,8 @@ interface RunningBatchOptions {
   readonly ports: Pick<WorkerPorts, 'nowMs' | 'after' | 'newId'>;
   /** Reports a failure after which this worker can run nothing. */
   readonly reportIfFatal: (outcome: Outcome) => Promise<void> | undefined;
+  /** See `reportToThrottle`. */
+  readonly reportToThrottle: (ended: Omit<EndedCalls, 'queue'>, outcome: Outcome) => Promise<Outcome> | undefined;
   /** False while the worker drains, or its pod is ejected. */
   readonly mayContinue: () => boolean;
   /** Called after each run that leaves calls without an outcome. */
@@ -91,9 +94,24 @@ export class RunningBatch {
   }
 
   async #runAlone({ call, support, run, end }: Member): Promise<void> {
+    const beganMs = this.#options.ports.nowMs();
     const outcome = await run(call, support);
     if (outcome.kind !== 'Succeeded' || support.signal().aborted) this.tooLargeSize = undefined;
-    end(outcome);
+    end(await (this.#options.reportToThrottle({ calls: [call], beganMs }, outcome) ?? outcome));
+  }
+
+  /** An entry of the returned list may be an error that means "too many requests". */
+  #endWithEntries(part: Part, entries: readonly Outcome[], beganMs: number): void {
+    const { reportToThrottle } = this.#options;
+    const success = entries.find(({ kind }) => kind === 'Succeeded');
+    const accepted = part.filter((_member, at) => entries[at]?.kind === 'Succeeded').map(({ call }) => call);
+    if (success !== undefined) void reportToThrottle({ calls: accepted, beganMs }, success);
+    for (const [at, entry] of entries.entries()) {
+      const { call, end } = part[at] ?? part[0];
+      const reported = entry.kind === 'Succeeded' ? undefined : reportToThrottle({ calls: [call], beganMs }, entry);
+      if (reported === undefined) end(entry);
+      else void reported.then(end);
+    }
   }
 
   async #runShared(part: Part, splitter: Splitter<Member>): Promise<void> {
@@ -108,20 +126,30 @@ export class RunningBatch {
     // A function that catches its signal may return before its work is done.
     const { aborted } = execution.signal;
     const outcomes = aborted ? undefined : outcomesOfCalls(outcome, states);
+    const beganMs = execution.startedMs;
     if (outcomes !== undefined) {
-      for (const [at, each] of outcomes.entries()) part[at]?.end(each);
+      this.#endWithEntries(part, outcomes, beganMs);
       return;
     }
+    if ('exception' in outcome && (await this.#returnIfRefused(part, outcome, beganMs))) return;
     // The run has decided nothing. Only here is its failure seen.
     for (const member of part) this.#wait(member);
+    if (execution.isOverTime) this.tooLargeSize = part.length;
     // Each further shared run could take the whole limit again, or another thread.
     if (execution.isOverTime || (outcome.kind === 'Lost' && !aborted)) {
-      if (execution.isOverTime) this.tooLargeSize = part.length;
       splitter.separate(part);
       this.#cancelRequeue = ports.after(HOLD_MS, () => this.#requeueWaiting());
     } else splitter.halve(part);
     this.#options.onRerun();
     await reportIfFatal(execution.correctOutcome(outcome));
+  }
+
+  /** A batch that an API has refused returns whole. Its queue halves it if that happens again (`report-call.lua`). */
+  async #returnIfRefused(part: Part, failure: Outcome, beganMs: number): Promise<boolean> {
+    const outcome = await this.#options.reportToThrottle({ calls: part.map(({ call }) => call), beganMs }, failure);
+    if (outcome?.kind !== 'Requeued') return false;
+    for (const { end } of part.toReversed()) end(outcome);
+    return true;
   }
 }
 

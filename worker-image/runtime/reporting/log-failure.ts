@@ -58,8 +58,13 @@ function hasFixedEntry(outcome: Outcome): outcome is Outcome & { readonly kind: 
   return outcome.kind in fixedEntries;
 }
 
+function fixedEntryOf(outcome: Outcome & { readonly kind: keyof typeof fixedEntries }): LogEntry {
+  if (outcome.kind !== 'Requeued' || outcome.refusal === undefined) return fixedEntries[outcome.kind];
+  return { level: 'info', text: 'a task was throttled, and returns to its queue', fields: outcome.refusal };
+}
+
 function logEntryOf(outcome: Outcome): LogEntry | undefined {
-  if (hasFixedEntry(outcome)) return fixedEntries[outcome.kind];
+  if (hasFixedEntry(outcome)) return fixedEntryOf(outcome);
   switch (outcome.kind) {
     case 'Succeeded':
     case 'Revoked':

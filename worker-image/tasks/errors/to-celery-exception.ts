@@ -2,6 +2,7 @@
 // and traceback.
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { RaisedError } from '#core/tasks/execution/outcome.ts';
+import { httpFactsOf } from './http-error.ts';
 import { isError } from './is-error.ts';
 import { basesOf, rootCauseOf, messageOf, tracebackOf, thrownTypeOf } from './thrown.ts';
 
@@ -27,6 +28,7 @@ export function toRaisedError(thrown: unknown, module: string): RaisedError {
       messageText: stringifyJson([messageWithCause(thrown)]),
       module: builtins.has(type) ? 'builtins' : (modules.get(type) ?? module),
       bases: modules.has(type) ? [] : basesOf(thrown),
+      ...httpFactsOf(thrown),
     },
     traceback: isError(thrown) ? tracebackOf(thrown) : null,
   };

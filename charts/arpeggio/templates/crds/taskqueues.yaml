@@ -255,7 +255,7 @@ spec:
                           message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     maxBackoff:
-                      description: The longest wait between two attempts. The default is 10m.
+                      description: The longest wait between two attempts. It also limits the wait for an error's Retry-After. The default is 10m.
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:
@@ -297,6 +297,48 @@ spec:
                   type: string
                   maxLength: 20
                   pattern: ^(\d*[1-9]\d*(\.\d+)?|0+\.\d*[1-9]\d*)(\/[smh])?$
+                  nullable: true
+                throttle:
+                  type: object
+                  properties:
+                    for:
+                      description: The exceptions that mean "too many requests", such as RateLimitError. Name the class or a base class; its module is not compared. A class named TooManyRequests always counts.
+                      minItems: 1
+                      maxItems: 64
+                      type: array
+                      items:
+                        type: string
+                        maxLength: 255
+                        pattern: ^[A-Za-z_][A-Za-z0-9_.]*$
+                      nullable: true
+                    statusCodes:
+                      description: The HTTP status codes that mean "too many requests", in an exception of any class. The default is 429, unless throttle.for is set.
+                      minItems: 1
+                      maxItems: 16
+                      type: array
+                      items:
+                        type: integer
+                        minimum: 400
+                        maximum: 599
+                        format: int64
+                      nullable: true
+                    maxPause:
+                      description: The longest pause, whatever Retry-After asks for. The default is 5m.
+                      type: string
+                      maxLength: 32
+                      x-kubernetes-validations:
+                        - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                          message: must be a duration like 90s, 1h30m or 7d
+                      nullable: true
+                    giveUpAfter:
+                      description: If no call of a task has succeeded for this long since one was refused, its refused calls end with their error until one succeeds. The default is 1h.
+                      type: string
+                      maxLength: 32
+                      x-kubernetes-validations:
+                        - rule: self.matches(r"^(\d{1,9}(\.\d{1,9})?(ms|[smhd]))+$")
+                          message: must be a duration like 90s, 1h30m or 7d
+                      nullable: true
+                  description: 'Makes the queue find the rate that an API allows. A call that the API refuses returns to the queue without using a retry. All pods wait for the error''s Retry-After, or back off, and then resume gradually. With perKey, only that key waits. A call that is refused 5 more times while others succeed ends with its error. Write throttle: {} for HTTP status 429.'
                   nullable: true
                 perKey:
                   type: object
@@ -505,6 +547,8 @@ spec:
                   message: maxInFlight and rateLimit cannot be combined with canvases; use canvases.maxRunning to limit the running Workflows
                 - rule: '!has(self.canvases) || (!has(self.perKey) && !has(self.unique))'
                   message: perKey and unique cannot be combined with canvases; set them on the queues to which the tasks of the canvases are sent
+                - rule: '!has(self.canvases) || !has(self.throttle)'
+                  message: throttle cannot be combined with canvases; set it on the queue of the tasks that call the API
                 - rule: '!has(self.canvases) || !has(self.weight)'
                   message: 'weight cannot be combined with canvases: it applies to queues of WorkerPools, and no pool serves a queue of canvases'
               description: A queue, and the tasks that are routed to it.
@@ -836,6 +880,27 @@ spec:
                       - header
                       - calls
                     description: A task whose equal calls are not merged.
+                throttled:
+                  type: object
+                  properties:
+                    error:
+                      type: string
+                      maxLength: 300
+                      description: The class of the latest error that caused a pause, with its HTTP status.
+                    since:
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                      description: When the first of the pauses began.
+                    pausedUntil:
+                      description: When the current pause ends. Absent while tasks start, and with spec.perKey.
+                      type: string
+                      maxLength: 64
+                      format: date-time
+                  required:
+                    - error
+                    - since
+                  description: Present while spec.throttle slows the queue down, or one of its keys. That lasts for at least two minutes after a pause.
                 held:
                   description: Tasks of Workflows that are ready to run, but that the operator does not send to the broker until a worker can start them soon (backpressure). Autoscaling counts them as load. Absent while it is not known.
                   type: integer

@@ -198,7 +198,7 @@ spec:
                           message: must be a duration like 90s, 1h30m or 7d
                       nullable: true
                     maxBackoff:
-                      description: The longest wait between two attempts. The default is 10m.
+                      description: The longest wait between two attempts. It also limits the wait for an error's Retry-After. The default is 10m.
                       type: string
                       maxLength: 32
                       x-kubernetes-validations:

@@ -50,6 +50,8 @@ const parkedReasonTexts: Readonly<Record<Parked['reason'], (parked: Parked) => s
     `${keyPositionText(parked)}, and starts in ${soonest(parked)}`,
   Debounce: (parked) => `for its debounce period, which ends in ${soonest(parked)}`,
   Eta: (parked) => `for its eta, which is in ${waitText(parked.soonestSeconds ?? 0)}`,
+  Throttled: (parked) =>
+    `because an API has refused a call of its key (throttle); ${keyPositionText(parked)}, and starts in ${soonest(parked)}`,
   StrictOrder: (parked) =>
     `for the retry of task ${parked.survivor ?? ''}, because perKey.strictOrder runs the tasks of a key in ` +
     `order; ${keyPositionText(parked)}`,

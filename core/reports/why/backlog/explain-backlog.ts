@@ -116,7 +116,7 @@ function limitOf(
   if (cause === 'KeyLimit' || cause === 'EqualCall')
     return (perKey?.maxInFlight ?? unique) === undefined ? 'Starts' : 'Keys';
   if (cause === 'MaxInFlight') return 'Permits';
-  return cause === 'RateLimit' ? 'Starts' : undefined;
+  return cause === 'RateLimit' || cause === 'Throttled' ? 'Starts' : undefined;
 }
 
 /** Names the limit as a fact, without the advice to raise it. */

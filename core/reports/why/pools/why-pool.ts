@@ -156,6 +156,7 @@ function tooSmall(pool: ObservedPool, context: WhyContext): readonly Trouble[] {
 const queueCauses: ReadonlySet<string> = new Set([
   'QueuePaused',
   'RateLimit',
+  'Throttled',
   'MaxInFlight',
   'KeyLimit',
   'EqualCall',

@@ -63,6 +63,7 @@ export function parkedCauseOf(
   queue: { readonly namespace: string; readonly name: string },
 ): Omit<Cause, 'sentence'> | undefined {
   if (['Turn', 'Outcome', 'Suspended'].includes(reason)) return undefined;
+  if (reason === 'Throttled') return { cause: 'Throttled', command: pluginCommand('keys', queue) };
   if (reason === 'MaxInFlight' || reason === 'RateLimit' || reason === 'StrictOrder')
     return { cause: 'KeyLimit', command: pluginCommand('keys', queue) };
   if (survivor === undefined) return { cause: 'EqualCall' };

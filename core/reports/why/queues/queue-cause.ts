@@ -3,7 +3,7 @@
 // status of a Workflow all use this one diagnosis.
 import { ejectionCauses } from '../pools/ejected-pods.ts';
 import { explainBacklog } from '../backlog/explain-backlog.ts';
-import { inFlightLimitCause, etaPermitsCause, rateLimitCause } from './queue-limits.ts';
+import { inFlightLimitCause, etaPermitsCause, rateLimitCause, throttleCause } from './queue-limits.ts';
 import { canvasLimitCause } from './canvas-limit.ts';
 import { appendCommand, pluginCommand } from '../suggested-commands.ts';
 import { keyLimitCause } from './key-waits.ts';
@@ -38,11 +38,14 @@ export function constraintOf(queue: ObservedQueue, context: WhyContext): Cause {
   const serving = poolsServing(queue, context);
   if (serving === undefined || serving.length === 0) return withoutPools(queue, context);
   const working = serving.filter((pool) => poolBlockerOf(pool, context, queue) === undefined);
-  if (working.length > 0)
-    return keyLimitCause(queue, false) ?? inFlightLimitCause(queue) ?? throughputCauseOf(queue, working, context);
+  if (working.length > 0) return limitCauseOf(queue) ?? throughputCauseOf(queue, working, context);
   const stops = serving.flatMap((pool) => poolBlockerOf(pool, context, queue) ?? []);
   // Prefers a pool that somebody has stopped, because that is quicker to fix than a broken one.
   return stops.reduce((best, stop) => (best.cause === 'PoolBroken' && stop.cause !== 'PoolBroken' ? stop : best));
+}
+
+function limitCauseOf(queue: ObservedQueue): Cause | undefined {
+  return throttleCause(queue) ?? keyLimitCause(queue, false) ?? inFlightLimitCause(queue);
 }
 
 /** Returns everything that a person must fix before a task of this queue can start. The main cause comes first. */
@@ -112,11 +115,7 @@ function withoutPools(queue: ObservedQueue, context: WhyContext): Cause {
     };
   }
   if (context.pools === undefined)
-    return (
-      keyLimitCause(queue, false) ??
-      inFlightLimitCause(queue) ??
-      unknownCauseOf('no information about the WorkerPools is available')
-    );
+    return limitCauseOf(queue) ?? unknownCauseOf('no information about the WorkerPools is available');
   return unknownCauseOf(`no WorkerPool serves TaskQueue ${name}, but an external Celery worker may be consuming it`);
 }
 

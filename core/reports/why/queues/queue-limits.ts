@@ -1,13 +1,24 @@
-// Part of `kubectl arpeggio why`: explains when the `maxInFlight` or `rateLimit` of a TaskQueue is what holds its tasks
-// back, and gives the command that raises the limit.
+// Part of `kubectl arpeggio why`: explains when the `maxInFlight`, `rateLimit` or `throttle` of a TaskQueue holds its
+// tasks back, and gives the command that raises the limit.
 import { parseRateLimitMs } from '#core/celery/rate-limit.ts';
 import { etaInWorkersBy } from '#core/resources/task-queue/eta-in-workers.ts';
-import { patchCommand } from '../suggested-commands.ts';
+import { patchCommand, pluginCommand } from '../suggested-commands.ts';
 import { seesNoNeedToScale } from '../pools/pool-capacity.ts';
 import { pluralize, type Cause, type ObservedPool, type ObservedQueue } from '../why.ts';
 
 /** The largest `maxInFlight` that a TaskQueue may have. */
 const maxInFlightCeiling = 10_000;
+
+/** Returns the cause if an API has refused calls lately. The message names no key, as in `keyLimitCause`. */
+export function throttleCause({ metadata, spec: { perKey }, status }: ObservedQueue): Cause | undefined {
+  if (status?.throttled === undefined) return undefined;
+  const { error, since, pausedUntil } = status.throttled;
+  const who = `${perKey === undefined ? '' : 'at least one key of '}TaskQueue ${metadata.name}`;
+  const fact = `${who} has been throttled by ${error} since ${since}`;
+  const pause = pausedUntil === undefined ? '' : `, and pauses until ${pausedUntil}`;
+  const sentence = `${fact}${pause}; only a higher limit of the API helps, not more pods`;
+  return { cause: 'Throttled', fact, sentence, ...(perKey && { command: pluginCommand('keys', metadata) }) };
+}
 
 /** Returns the cause if the queue has reached `maxInFlight`. */
 export function inFlightLimitCause({ metadata, spec: { maxInFlight }, status }: ObservedQueue): Cause | undefined {

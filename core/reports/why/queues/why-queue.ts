@@ -9,6 +9,7 @@ import { shortTtlTroubles } from '../pools/expired-tasks.ts';
 import { canvasLimitCause } from './canvas-limit.ts';
 import { leavingTroubles } from './leaving.ts';
 import { constraintOf, queueBlockersOf, queueCauseOf, poolFaultsOfQueue } from './queue-cause.ts';
+import { throttleCause } from './queue-limits.ts';
 import { describeCommand, doctorCommand } from '../suggested-commands.ts';
 import { clientLimitCause, leftBehindCause, valueStoreProblem } from './queue-trouble.ts';
 import { reportedOutageOf } from './unavailable-queue.ts';
@@ -189,13 +190,15 @@ function lostMessages(queue: ObservedQueue): readonly Trouble[] {
   return [limitsOfBroker.has(kept.reason) ? { ...trouble, level: 'Warning' } : trouble];
 }
 
-function describeEmptyQueue({ metadata, status = {} }: ObservedQueue): Why {
+function describeEmptyQueue(queue: ObservedQueue): Why {
+  const { metadata, status = {} } = queue;
   const { inFlight = 0, scheduled = 0, dead = 0 } = status;
   const parts = [
     `no tasks are waiting in TaskQueue ${metadata.name}`,
     ...(inFlight === 0 ? [] : [`${pluralize(inFlight, 'task')} in flight`]),
     ...(scheduled === 0 ? [] : [`${scheduled} scheduled for later`]),
     ...(dead === 0 ? [] : [pluralize(dead, 'dead letter')]),
+    ...[throttleCause(queue)].flatMap((cause) => cause?.fact ?? []),
   ];
   const command = dead === 0 ? {} : { command: `kubectl arpeggio dead list ${metadata.name} -n ${metadata.namespace}` };
   return { sentence: parts.join('; '), ...command };

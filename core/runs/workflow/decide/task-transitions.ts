@@ -11,7 +11,14 @@ import type { RetryPolicy } from '#core/runs/canvas/element.ts';
 import { isLoneErrback } from '#core/runs/canvas/members.ts';
 import type { Plan, TaskStep } from '#core/runs/canvas/plan.ts';
 import type { SlotRecord } from '../state/advance.ts';
-import { encodeFailure, engineFailure, readError, readFailure, type Failure } from '../state/failure.ts';
+import {
+  encodeFailure,
+  engineFailure,
+  readError,
+  readFailure,
+  retryAfterMsOf,
+  type Failure,
+} from '../state/failure.ts';
 import { isCancelledOrAborted } from '../state/aborted.ts';
 import { taskSlotOf } from '../state/layout.ts';
 import type { Observation } from './observation.ts';
@@ -203,7 +210,8 @@ function retried(
   if (!again.ok) return ended(step, 'Failed', retryConditionFailure(step, failure, again.error));
   if (!again.value) return undefined;
   const jitterFraction = retry.jitter ? hashFraction(`${context.run48}/${at}/${slot.attempt}`) : 1;
-  const waitMs = backoffMs({ baseMs: retry.backoffMs, capMs: retry.maxBackoffMs }, retries + 1, jitterFraction);
+  const ownMs = backoffMs({ baseMs: retry.backoffMs, capMs: retry.maxBackoffMs }, retries + 1, jitterFraction);
+  const waitMs = Math.max(ownMs, Math.min(retryAfterMsOf(failure), retry.maxBackoffMs));
   return { state: 'Scheduled', attempt: slot.attempt + 1, carried: false, atTicks: ticksAfter(context, waitMs) };
 }
 

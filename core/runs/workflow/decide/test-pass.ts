@@ -15,7 +15,7 @@ import { addressOfSignal } from '#core/runs/workflow/signals/signal.ts';
 import { isSignalUsed } from '#core/runs/workflow/signals/signal-use.ts';
 import { abortedSlot } from '#core/runs/workflow/state/aborted.ts';
 import type { SlotRecord, Discards } from '#core/runs/workflow/state/advance.ts';
-import { engineFailure, type Failure, encodeFailure } from '#core/runs/workflow/state/failure.ts';
+import { retryAfterMsOf, engineFailure, type Failure, encodeFailure } from '#core/runs/workflow/state/failure.ts';
 import { positionsOf } from '#core/runs/workflow/state/map-instance.ts';
 import { type Pass, forEachSlotOfPasses } from '#core/runs/workflow/state/passes.ts';
 import { type Moment, slotStateAt, plainSlot, ticksAfter } from '#core/runs/workflow/state/slots.ts';
@@ -57,16 +57,14 @@ function testRetry(context: PassContext, pass: Pass, policy: RetryPolicy): SlotR
   if (nth >= policy.maxRetries) return endLoop(context, pass);
   const failed = failedWithin(context, { step: step.each, member });
   const judged = namesTooManyFailures(policy) ? failed : causeOfAbort(context, failed);
-  const again = shouldRetryElement(policy, failureAt(context, judged), nth);
+  const failure = failureAt(context, judged);
+  const again = shouldRetryElement(policy, failure, nth);
   if (!again.ok)
     return failLoop(context, pass, engineFailure('ConditionFailed', `${step.path}: retry.when: ${again.error}`));
   if (!again.value) return endLoop(context, pass);
   const jitterFraction = policy.jitter ? hashFraction(`${context.run48}/${testSlot}`) : 1;
-  return scheduleNextPass(
-    context,
-    pass,
-    backoffMs({ baseMs: policy.backoffMs, capMs: policy.maxBackoffMs }, nth + 1, jitterFraction),
-  );
+  const ownMs = backoffMs({ baseMs: policy.backoffMs, capMs: policy.maxBackoffMs }, nth + 1, jitterFraction);
+  return scheduleNextPass(context, pass, Math.max(ownMs, Math.min(retryAfterMsOf(failure), policy.maxBackoffMs)));
 }
 
 function endLoop({ nowTicks }: PassContext, { testSlot }: Pass): SlotRecord {

@@ -76,21 +76,22 @@ function engineError(type: string, message: string, own?: string): JsonText {
   return excOf({ type, module: engineModule, message, ...defined({ own }) });
 }
 
-function excOf({ type, module, message, bases, own, raised }: ParsedError): JsonText {
+function excOf({ type, module, message, bases, own, raised, retryAfterMs }: ParsedError): JsonText {
   // Undefined fields are left out.
-  const added = { exc_bases: bases, exc_own: own, exc_raised: raised };
+  const added = { exc_bases: bases, exc_own: own, exc_raised: raised, exc_retry_after_ms: retryAfterMs };
   return stringifyJson({ exc_type: type, exc_message: [message], exc_module: module, ...added });
 }
 
 /** Limits the size of every part, because a class may have any name, and any number of base classes. */
 function shortened(exc: JsonText): ParsedError {
-  const { bases, own, raised, ...error } = readError(exc);
+  const { bases, own, raised, retryAfterMs, ...error } = readError(exc);
   return {
     ...shortenedParts(error),
     ...defined({
       bases: bases?.slice(0, 16).map(shortenedName),
       own: own && truncateText(own, limits.shownErrorCharacters),
       raised: raised && shortenedParts(raised),
+      retryAfterMs,
     }),
   };
 }
@@ -123,6 +124,7 @@ export interface ErrorParts {
 export interface ParsedError extends ErrorParts {
   /** What the task raised, if that could not be pickled, and so Celery has stored another exception. */
   readonly raised?: ErrorParts;
+  readonly retryAfterMs?: number;
   /** The names of its base classes, if the worker sent them. */
   readonly bases?: readonly string[];
   /** The message without the parts of a task's error that the engine quotes in it. */
@@ -145,7 +147,17 @@ export function readError(exc: JsonText): ParsedError {
     ...(Array.isArray(bases) ? { bases: bases.filter((each) => typeof each === 'string') } : {}),
     ...(typeof own === 'string' ? { own } : {}),
     ...raisedIn(value as Fields),
+    ...waitIn(value as Fields),
   };
+}
+
+function waitIn({ exc_retry_after_ms: ms }: Fields): Pick<ParsedError, 'retryAfterMs'> {
+  return typeof ms === 'number' && ms > 0 ? { retryAfterMs: ms } : {};
+}
+
+/** The wait that the Retry-After of the task's error asks for, or 0. */
+export function retryAfterMsOf({ exc }: Failure): number {
+  return readError(exc).retryAfterMs ?? 0;
 }
 
 function raisedIn({ exc_raised: raised }: Fields): Pick<ParsedError, 'raised'> {

@@ -45,9 +45,9 @@ if not (isCordoned or isFull) and redis.call('ZCARD', marked) + redis.call('ZCAR
   withdrawn = redis.call('ZRANGE', marked, 0, -1)
   for _, member in ipairs(redis.call('ZRANGE', revoked, 0, -1)) do withdrawn[#withdrawn + 1] = member end
   for _, queue in ipairs(request.queues) do
-    -- A rule that begins with three zeros has no pause, limit or key, but only a weight (`encodeTrafficRules`).
+    -- A rule that begins with three zeros has no pause, limit or key, but only a weight or a throttle (`encodeTrafficRules`).
     local rule = redis.call('HGET', rules, queue)
-    if not rule or string.find(rule, '^0 0 0') then queues[#queues + 1] = queue end
+    if not rule or string.find(rule, '^0 0 0') and not hasThrottle(rule) then queues[#queues + 1] = queue end
   end
 end
 if #queues > 0 then redis.call('SET', prefix .. 'BATCHING_KEY' .. request.incarnation, '1', 'EX', BATCHING_SECONDS) end

@@ -42,16 +42,32 @@ end
 --include in-flight.lua
 --include pods.lua
 
+-- Returns `Throttled` as JSON or an empty string, and the end of the pause or 0.
+local function readThrottle(queue, nowMs)
+  local state = cjson.decode(redis.call('GET', prefix .. 'THROTTLED_KEY' .. queue) or '{}')
+  local pausedUntilMs = (state.resumeMs or 0) > nowMs and state.resumeMs or nil
+  local throttled = state.error and (state.pacedUntilMs or math.huge) > nowMs
+    and cjson.encode({error = state.error, sinceMs = state.sinceMs, pausedUntilMs = pausedUntilMs, isByKey = not state.nextMs or nil})
+  return throttled or '', pausedUntilMs or 0
+end
+
 -- Adds these fields to the reply:
 -- - unknown: (report, time) for tasks that workers have not registered.
 -- - rules: (queue, its rules, milliseconds until the next task may start).
 -- - keptFailures: (queue, number of dead letters) for queues that retain the messages of failed tasks.
+-- - throttles: (queue, its throttle settings, `Throttled` as JSON or an empty string).
 local function readRules()
   add('unknown', redis.call('ZRANGE', prefix .. 'arp:unknown', 0, -1, 'WITHSCORES'))
   local stored, rules = redis.call('HGETALL', prefix .. 'arp:traffic'), add('rules', {})
+  local throttles = add('throttles', {})
   for i = 1, #stored, 2 do
     local time = redis.call('TIME')
     local next = tonumber(redis.call('GET', prefix .. 'arp:traffic:next:' .. stored[i]) or '0')
+    if hasThrottle(stored[i + 1]) then
+      local throttled, pausedUntilMs = readThrottle(stored[i], time[1] * 1000 + time[2] / 1000)
+      append(throttles, stored[i], redis.call('HGET', prefix .. 'THROTTLE_SETTINGS_KEY', stored[i]) or '', throttled)
+      next = math.max(next, pausedUntilMs * 1000)
+    end
     append(rules, stored[i], stored[i + 1], math.max(0, math.ceil((next - time[1] * 1000000 - time[2]) / 1000)))
   end
   add('keptFailures', redis.call('HGETALL', prefix .. 'arp:traffic:failed'))

@@ -1,5 +1,6 @@
 // Runs `read-depths.lua` and parses its reply into `BrokerDepths`: waiting messages by queue, in-flight messages, and
 // worker leases. The operator polls this to scale pools.
+import type { Throttled } from '#core/queues/traffic/throttle.ts';
 import type { Redis } from 'ioredis';
 import { decodeEjection } from '#core/tasks/attempts/ejection.ts';
 import { chunksOf } from '#core/base/chunks.ts';
@@ -107,6 +108,7 @@ interface Reply extends PodsReply {
   readonly unknown?: FlatReply;
   readonly rules?: FlatReply;
   readonly keptFailures?: FlatReply;
+  readonly throttles?: readonly string[];
   readonly linedQueues?: readonly string[];
 }
 
@@ -125,7 +127,7 @@ function parseQueuesReplies(queues: readonly string[], replies: readonly Reply[]
 }
 
 function parseWorkersReply(reply: Reply): Omit<RedisDepths, keyof QueueDepths> & { cordoned: Map<string, number> } {
-  const { sharedTags, books, leases, resting, unknown = [], rules = [], keptFailures = [] } = reply;
+  const { sharedTags, books, leases, resting, unknown = [] } = reply;
   const unackedSets = books.map(parseUnackedSetTags);
   const isCounted = sharedTags !== undefined && unackedSets.reduce((sum, { count }) => sum + count, 0) <= maxInFlight;
   return {
@@ -134,7 +136,7 @@ function parseWorkersReply(reply: Reply): Omit<RedisDepths, keyof QueueDepths> &
     servedElsewhere: new Set(reply.servedElsewhere),
     ...(isCounted ? { taken: countInFlight(sharedTags) } : {}),
     leases: parseLeases(leases),
-    rules: parseStoredRules(rules, keptFailures),
+    rules: parseStoredRules(reply),
     cordoned: numbersByName(resting),
     ...parseEjections(reply.ejections),
     unknown: tuplesOf(unknown, 2).map(([report, atMs]) => {
@@ -156,17 +158,21 @@ function numbersByName(flat: FlatReply): Map<string, number> {
   return new Map(tuplesOf(flat, 2).map(([name, number]) => [String(name), Number(number)]));
 }
 
-function parseStoredRules(rules: FlatReply, failed: FlatReply): ReadonlyMap<string, StoredRules> {
+function parseStoredRules({ rules = [], keptFailures = [], throttles = [] }: Reply): ReadonlyMap<string, StoredRules> {
   const stored = new Map<string, StoredRules>();
   for (const [queue, text, waitMs] of tuplesOf(rules, 3))
     stored.set(String(queue), { text: String(text), nextInMs: Number(waitMs) });
-  for (const [queue, maxDeadLetters] of tuplesOf(failed, 2))
+  for (const [queue, maxDeadLetters] of tuplesOf(keptFailures, 2))
     stored.set(String(queue), {
       text: '',
       nextInMs: 0,
       ...stored.get(String(queue)),
       keptFailures: Number(maxDeadLetters),
     });
+  for (const [queue = '', throttle = '', state] of tuplesOf(throttles, 3)) {
+    const throttled = state ? { throttled: JSON.parse(state) as Throttled } : {};
+    stored.set(queue, { text: '', nextInMs: 0, ...stored.get(queue), throttle, ...throttled });
+  }
   return stored;
 }
 

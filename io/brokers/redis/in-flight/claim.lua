@@ -40,6 +40,7 @@
 -- - suspects: `[{at, death, atOnce}]`. `atOnce` is the maximum concurrency while that suspect runs.
 -- - withdrawn: `[at]` of the messages whose task was revoked or cancelled.
 -- - limited: `[{queue, count, againMs, hasMessages}]`: how many tasks may still start, and if none, when to poll again.
+-- - throttles: the names of the queues that have `throttle`.
 -- - weights: `[{queue, weight}]`.
 -- - lined: `[at]` of the messages that come from the per-key queues of a queue with `perKey` or `unique`.
 -- - keys: for each of those its key, or false if it is a duplicate or will be discarded.
@@ -162,7 +163,7 @@ for q, name in ipairs(request.queues) do
   local queue = {name = name, number = q - 1, waiting = 0, tags = {}, uncounted = 0}
   queues[q], queue.rule = queue, hasRules and redis.call('HGET', worker.rules, name)
   if hasKeyRules(queue.rule) then scanKeyQueues(queue) elseif not isIdle then scanLists(queue) end
-  queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or queue.keyQueues and queue.keyQueues.hasRate)
+  queue.hasRate = queue.rule and (string.find(queue.rule, '^%d+ %d+ [1-9]') or hasThrottle(queue.rule) or queue.keyQueues and queue.keyQueues.hasRate)
 end
 time = time or (isAnyFilled and redis.call('TIME'))
 revokes.nowMs = mayBeRevoked and time and time[1] * 1000 + time[2] / 1000
@@ -201,7 +202,7 @@ local function isObject(text)
 end
 
 -- Returns `Revoked` or `Expired` if the worker will discard the message. Checking for an expiry is worthwhile only
--- under a rate limit.
+-- under a rate limit or a throttle.
 local function discardReason(queue, text)
   if not (mayBeRevoked or queue.hasRate) then return end
   if queue.checkedText ~= text then
@@ -332,6 +333,7 @@ for _, queue in ipairs(queues) do
     local count, againMs = startsOf(worker.rules, queue.name, time)
     local weight = tonumber(string.match(rule, '^%d+ %d+ %d+ (%d+)'))
     if count < math.huge then addFact('limited', {queue = queue.name, count = count, againMs = againMs, hasMessages = hasMessages}) end
+    if hasThrottle(rule) then addFact('throttles', queue.name) end
     if weight then addFact('weights', {queue = queue.name, weight = weight}) end
     isOpen = count > 0 or (not keyQueues and queue.uncounted > 0)
   end

@@ -48,6 +48,8 @@ export interface ClaimResult {
   /** Set if a queue has `perKey` or `unique`: the time until the next claim, even if no list gets a message. */
   readonly againMs?: number | undefined;
   readonly parking: readonly KeyedQueueParking[];
+  /** The queues that have `throttle`. */
+  readonly throttles?: readonly string[] | undefined;
 }
 
 /** A keyed queue on RabbitMQ, and whether this worker has to park its messages. */
@@ -86,6 +88,7 @@ interface ClaimFacts {
   readonly inUse?: readonly string[];
   readonly parking?: readonly KeyedQueueParking[];
   readonly limited?: readonly (QueueAllowance & { readonly queue: string })[];
+  readonly throttles?: readonly string[];
   readonly weights?: readonly { readonly queue: string; readonly weight: number }[];
 }
 
@@ -200,6 +203,7 @@ function claimResultOf(deliveries: Delivery[], facts: ClaimFacts): ClaimResult {
     leavesSome: facts.leavesSome === true,
     isFreeingSlots: facts.makesRoom === true,
     againMs: facts.againMs,
+    throttles: facts.throttles,
     parking: facts.parking ?? [],
     left: new Map(facts.limited?.map(({ queue, count, againMs }) => [queue, { count, againMs }])),
   };
