@@ -7,6 +7,7 @@ import { RunWorld } from './run-world.ts';
 test.each([
   { why: 'a stopping worker', how: 'receives', fields: { error: interruptedError } },
   { why: 'a stopping worker', how: 'misses', fields: { error: interruptedError } },
+  { why: 'a throttled queue', how: 'receives', fields: { error: 'throttled by RateLimitError' } },
   { why: 'a failed batch', how: 'receives', fields: { batch: { size: 2, limit: 2, heldMs: 0, isSplit: true } } },
 ])(
   "a task that $why requeued does not hit its `timeLimit` while queued (the operator $how the worker's report)",

@@ -3,7 +3,13 @@
 import { celeryException, exceptionRepr } from '#core/celery/results/exception.ts';
 import { describePoison } from '#core/celery/poison.ts';
 import type { Outcome } from '../execution/outcome.ts';
-import { eventLimits, interruptedError, serverLostError, type AttemptEvent } from './attempt-event.ts';
+import {
+  eventLimits,
+  interruptedError,
+  serverLostError,
+  throttledErrorPrefix,
+  type AttemptEvent,
+} from './attempt-event.ts';
 
 export type AttemptEnd = Pick<AttemptEvent, 'attempt' | 'error' | 'untilMs'>;
 
@@ -26,7 +32,7 @@ export function attemptEndOf(
 
 function requeuedEndOf({ loss, refusal }: Outcome & { kind: 'Requeued' }, isStopping: boolean): AttemptEnd {
   if (refusal !== undefined) {
-    const error = `throttled by ${refusal.type}`.slice(0, eventLimits.errorCharacters).toWellFormed();
+    const error = `${throttledErrorPrefix}${refusal.type}`.slice(0, eventLimits.errorCharacters).toWellFormed();
     return { attempt: 'Requeued', error };
   }
   if (loss !== undefined) return { attempt: 'Requeued', error: serverLostError };

@@ -132,6 +132,9 @@ export const interruptedError = "Interrupted('the task requeued itself because i
 /** The error of a `Requeued` attempt that was lost with a server of its pod. */
 export const serverLostError = "WorkerLost('a server of the pod went down while the task was running')";
 
+/** Begins the error of a `Requeued` attempt that an API has refused. The launcher's `throttle.py` has the same phrase. */
+export const throttledErrorPrefix = 'throttled by ';
+
 /** The tasks that replace a step of a Workflow have this header. Its value is the id of the step's task. */
 export const replacesHeader = 'arpeggio_replaces';
 

@@ -4,6 +4,7 @@
 import {
   interruptedError,
   serverLostError,
+  throttledErrorPrefix,
   type AttemptEvent,
   type AttemptState,
 } from '#core/tasks/attempts/attempt-event.ts';
@@ -37,11 +38,12 @@ export function endsStep(event: AttemptEvent | undefined): boolean {
 }
 
 /**
- * Whether the task requeued itself in a stopping pod, has lost its server, or returned to its queue from a failed batch.
- * Its `timeLimit` must not count while it waits for another worker.
+ * Whether the task requeued itself in a stopping pod, has lost its server, was throttled, or returned to its queue from
+ * a failed batch. Its `timeLimit` must not count while it waits for another worker.
  */
-export function wasInterrupted({ attempt, error, batch }: AttemptEvent): boolean {
-  return attempt === 'Requeued' && (error === interruptedError || error === serverLostError || batch?.isSplit === true);
+export function wasInterrupted({ attempt, error = '', batch }: AttemptEvent): boolean {
+  const hasCause = error === interruptedError || error === serverLostError || error.startsWith(throttledErrorPrefix);
+  return attempt === 'Requeued' && (hasCause || batch?.isSplit === true);
 }
 
 /** Returns the observation for an attempt event, or undefined where the stored result says more. */
