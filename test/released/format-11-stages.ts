@@ -92,10 +92,14 @@ export const configuredStep = { task: 'gate', args: ['configured'], queue: 'conf
 export async function cachedWithConfigMap(lab: ConnectionLab): Promise<StoredObject> {
   const configMap = { metadata: { name: 'model' }, data: { MODEL: 'small' } };
   const created = await lab.cluster.api.expect('POST', `/api/v1/namespaces/${namespace}/configmaps`, configMap);
+  // A pod that starts in the second of a ConfigMap's last write may have older contents, and its results get no release.
+  const nextSecondMs = Date.now() + 1_000;
+  await until('a second has passed', patience, () => Promise.resolve(Date.now() > nextSecondMs));
   await createPool(lab, 'configured', { envFrom: [{ configMapRef: { name: 'model' } }] });
   const worker = await serveImage(lab, 'configured', 'shop:1');
   lab.open('configured');
-  await lab.space.run('configured', configuredStep);
+  const status = JSON.stringify(await lab.space.run('configured', configuredStep));
+  if (status.includes('the cache was not used')) throw new Error(`the cache entry has no release: ${status}`);
   await worker.stop('SIGTERM');
   return asStored(created);
 }

@@ -49,7 +49,7 @@ const manifests = [
   objectOf('WorkerPool', 'shop', {
     ...celery,
     image: 'shop:1',
-    sidecars: [{ name: 'model', image: 'model:1', ports: [{ containerPort: 8000 }] }],
+    sidecars: [{ name: 'model', image: 'model:1', ports: [{ name: 'http', containerPort: 8000 }] }],
     accelerator: { container: 'model' },
     neededSidecars: ['model'],
   }),

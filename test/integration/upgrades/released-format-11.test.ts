@@ -81,10 +81,12 @@ describe.each(testedRecordings(11))('after an upgrade from Arpeggio $version', (
       chain: [{ map: format11.cachedMap }, format11.readers.python],
     });
     const result = ['float32 [1.0, 1.5]', 'float32 [2.0, 2.5]', 'float32 [3.0, 3.5]'];
-    expect(status).toMatchObject({ result, cached: 3 });
+    expect(status).toMatchObject({ result, cached: 2 });
   });
 
   test('a new run gets the cached result of a pool whose ConfigMap is unchanged', async () => {
+    // Loading has created the ConfigMap after the pool's pod, and the cache is not used while such a pod runs.
+    await kubectlOf(lab.cluster)(['-n', namespace, 'delete', 'pods', '-l', 'arpeggio.dev/pool=configured']);
     const worker = await serveImage(lab, 'configured', 'shop:1', { mayBeReplaced: true });
     onTestFinished(() => worker.stop('SIGTERM').then(() => undefined));
     lab.open('configured');

@@ -40,7 +40,7 @@ test('`why` names each phase while a pod starts, and the status then has the tim
     replicas: 0,
     schedulerName: 'absent',
     initContainers: [{ name: 'weights', image: 'fetch:1' }],
-    sidecars: [{ name: 'model', image: 'model:1', ports: [{ containerPort: 8000 }] }],
+    sidecars: [{ name: 'model', image: 'model:1', ports: [{ name: 'http', containerPort: 8000 }] }],
     neededSidecars: ['model'],
   });
   // A start is measured only if the operator reads the broker from its beginning.
@@ -77,7 +77,8 @@ test('`why` names each phase while a pod starts, and the status then has the tim
   await report(ended, runs, waits);
   await untilWhy('waiting for server model to become ready');
   await report(ended, ready, runs);
-  await untilWhy('loading its code or connecting');
+  const startup = async () => (await pool()).status?.startup;
+  await expect.poll(startup, patiently).toEqual({ loading: expect.objectContaining({ pod: name }) as object });
   await report(ended, ready, ready, { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] });
 
   const took: unknown = expect.stringMatching(/^[\d.]+s$/);
@@ -90,5 +91,5 @@ test('`why` names each phase while a pod starts, and the status then has the tim
       { phase: 'Server', container: 'model', took },
       { phase: 'Loading', took },
     ]);
-  expect((await pool()).status).not.toHaveProperty('startup');
+  expect(await startup()).toBeUndefined();
 });
