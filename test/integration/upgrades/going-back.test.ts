@@ -40,7 +40,7 @@ const ofRuns = [objectOf('WorkflowTemplate', 'gate', { task: 'gate' })];
 
 /** A new field of a resource needs a value here. If it needs a step of its own, add that to the page and below. */
 const manifests = [
-  objectOf('TaskQueue', 'work', {}),
+  objectOf('TaskQueue', 'work', { throttle: {} }),
   objectOf('TaskQueue', 'canvases', { canvases: {} }),
   objectOf('TaskQueue', 'default', {}),
   // A worker process outside the cluster runs the tasks of the canvases.

@@ -1,11 +1,11 @@
-# As they stood at 2027-01-10T00:39:14.187Z
+# As they stood at 2027-01-10T01:08:15.770Z
 ---
 kind: Namespace
 apiVersion: v1
 metadata:
   name: released
-  uid: 605596e4-d8b8-4e7f-a61c-eeff96f975a5
-  creationTimestamp: '2027-01-10T00:38:19Z'
+  uid: 0ac522b5-59df-4378-8eba-90d882e1961c
+  creationTimestamp: '2027-01-10T01:07:35Z'
   labels:
     kubernetes.io/metadata.name: released
 spec:
@@ -19,8 +19,8 @@ apiVersion: v1
 metadata:
   name: arpeggio-operator-key
   namespace: arpeggio-system
-  uid: a7082b93-6c2a-44f9-9f9a-363b8469c7f9
-  creationTimestamp: '2027-01-10T00:38:05Z'
+  uid: f6fafd84-115c-447e-95f0-564cd1d1c2a4
+  creationTimestamp: '2027-01-10T01:07:27Z'
   labels:
     app.kubernetes.io/instance: arpeggio
     app.kubernetes.io/managed-by: Helm
@@ -32,17 +32,17 @@ metadata:
     argocd.argoproj.io/sync-options: Delete=false,Prune=false
     helm.sh/resource-policy: keep
 data:
-  key: NuxmtqCTuv5e/VBaeluamYpkJdlLnO5LbXF+c8kXnWE=
+  key: pVK/T/OS9bGAUKSJmjRSBthHiF+L4Wmmyuu1zpYivOQ=
 type: Opaque
 ---
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   generation: 1
   name: batched
   namespace: released
-  uid: bc753b62-0d35-4cca-a864-cc8f14751060
+  uid: c5687628-35f6-4e50-a685-8fe420062f2b
 spec:
   connection: volume
 status:
@@ -50,24 +50,24 @@ status:
     isRefused: false
     locations:
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: batched
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: tasks are sent to queue batched of connection volume
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:29Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:44Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -78,11 +78,11 @@ status:
   inFlight: 4
   observedGeneration: 1
   queueName: batched
-  rateIn: 6/m
-  rateOut: 6/m
+  rateIn: 0/m
+  rateOut: 9/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -95,11 +95,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:37Z'
+  creationTimestamp: '2027-01-10T01:07:51Z'
   generation: 1
   name: configured
   namespace: released
-  uid: 6a31ef9c-3577-44a8-987e-da2e5ab7b743
+  uid: 6f926314-b113-4d31-a26d-144bf2c81968
 spec:
   connection: arpeggio
 status:
@@ -107,24 +107,24 @@ status:
     isRefused: false
     locations:
       - db: 0
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 0
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: configured
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:37Z'
+    - lastTransitionTime: '2027-01-10T01:07:51Z'
       message: tasks are sent to queue configured of connection arpeggio
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:37Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:51Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -135,11 +135,11 @@ status:
   inFlight: 0
   observedGeneration: 1
   queueName: configured
-  rateIn: 3/m
-  rateOut: 3/m
+  rateIn: 4/m
+  rateOut: 4/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -152,11 +152,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:19Z'
+  creationTimestamp: '2027-01-10T01:07:35Z'
   generation: 1
   name: default
   namespace: released
-  uid: 78b5760e-99f3-4a01-8d38-7cf5bda223d8
+  uid: 11b20a3a-2bec-4422-a3df-5ccc34bcfa1f
 spec:
   connection: arpeggio
 status:
@@ -164,24 +164,24 @@ status:
     isRefused: false
     locations:
       - db: 0
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 0
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: default
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: tasks are sent to queue default of connection arpeggio
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -195,8 +195,8 @@ status:
   rateIn: 0/m
   rateOut: 0/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -209,11 +209,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:45Z'
+  creationTimestamp: '2027-01-10T01:07:58Z'
   generation: 1
   name: full-rabbit
   namespace: released
-  uid: c6655aa6-fbbc-4646-a78f-e1e180036e53
+  uid: 4155226e-a8fe-438c-b72b-111b6601112f
 spec:
   connection: rabbit
   deadLetters:
@@ -223,63 +223,61 @@ status:
     isRefused: false
     locations:
       - db: 4
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 4
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: ''
-    virtualHost: 83e26242707c46db
+    virtualHost: e37f0ccc44689b3f
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:47Z'
+    - lastTransitionTime: '2027-01-10T01:07:58Z'
       message: tasks are sent to queue full-rabbit of connection rabbit
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:47Z'
+    - lastTransitionTime: '2027-01-10T01:07:58Z'
       message: 'cannot check whether RabbitMQ drops messages from queue full-rabbit: set the URL of its management API in the management key of the connection Secret rabbit'
       observedGeneration: 1
       reason: NoManagement
       status: Unknown
       type: MessagesKept
-    - lastTransitionTime: '2027-01-10T00:38:47Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:58Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
       type: RedisMemoryAvailable
   connection: rabbit
   dead: 0
-  diagnoses:
-    - cause: Undetermined
   held: 0
-  inFlight: 3
+  inFlight: 0
   observedGeneration: 1
   queueName: full-rabbit
-  rateIn: 63/m
-  rateOut: 72/m
+  rateIn: 1.8/s
+  rateOut: 1.8/s
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
         - Results
   scheduled: 0
-  waiting: 8
+  waiting: 0
   workers: 1
 ---
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   generation: 1
   name: inline
   namespace: released
-  uid: e956ea56-308d-44ce-9296-5ac6998f6e92
+  uid: 9529527e-ca44-4561-bfb6-eb43f6d89d7d
 spec:
   connection: volume
 status:
@@ -287,24 +285,24 @@ status:
     isRefused: false
     locations:
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: inline
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: tasks are sent to queue inline of connection volume
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:29Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:44Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -315,11 +313,11 @@ status:
   inFlight: 0
   observedGeneration: 1
   queueName: inline
-  rateIn: 21/m
-  rateOut: 21/m
+  rateIn: 17/m
+  rateOut: 17/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -332,11 +330,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:19Z'
+  creationTimestamp: '2027-01-10T01:07:35Z'
   generation: 1
   name: nobody
   namespace: released
-  uid: bb068498-816d-4176-9ed2-3615a8530c08
+  uid: b60e785a-9e5e-4fe7-9015-206949bd00f2
 spec:
   connection: arpeggio
 status:
@@ -344,24 +342,24 @@ status:
     isRefused: false
     locations:
       - db: 0
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 0
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: nobody
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: tasks are sent to queue nobody of connection arpeggio
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -375,8 +373,8 @@ status:
   rateIn: 0/m
   rateOut: 0/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -389,11 +387,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:45Z'
+  creationTimestamp: '2027-01-10T01:07:58Z'
   generation: 1
   name: pending-redis
   namespace: released
-  uid: 89dcbd9c-afdb-4991-9f42-884b1e75dd58
+  uid: c5a486e1-351c-4e10-a3cd-016b92a84c0e
 spec:
   connection: redis
   deadLetters:
@@ -403,24 +401,24 @@ status:
     isRefused: false
     locations:
       - db: 3
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 3
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: pending-redis
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:46Z'
+    - lastTransitionTime: '2027-01-10T01:07:59Z'
       message: tasks are sent to queue pending-redis of connection redis
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:46Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:59Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -431,11 +429,11 @@ status:
   inFlight: 0
   observedGeneration: 1
   queueName: pending-redis
-  rateIn: 73/m
-  rateOut: 73/m
+  rateIn: 1.9/s
+  rateOut: 1.9/s
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -448,11 +446,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   generation: 1
   name: python-later
   namespace: released
-  uid: ac1ec83c-01eb-428e-8761-7d3561256789
+  uid: 26b3c991-9709-4f6d-9a4e-2b70227dc4d9
 spec:
   connection: volume
 status:
@@ -460,24 +458,24 @@ status:
     isRefused: false
     locations:
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: python-later
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: tasks are sent to queue python-later of connection volume
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:29Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:44Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -487,13 +485,13 @@ status:
   held: 0
   inFlight: 0
   observedGeneration: 1
-  oldestSince: '2027-01-10T00:38:39Z'
+  oldestSince: '2027-01-10T01:07:52Z'
   queueName: python-later
-  rateIn: 5/m
+  rateIn: 6/m
   rateOut: 0/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -506,11 +504,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   generation: 1
   name: stored
   namespace: released
-  uid: 1a0a388d-945a-4691-9eea-9d966106d255
+  uid: 4c09193e-bfc0-4aa3-a8f1-123e9d4f8a9a
 spec:
   connection: volume
   largeValues:
@@ -520,24 +518,24 @@ status:
     isRefused: false
     locations:
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: stored
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: tasks are sent to queue stored of connection volume
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:29Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:44Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -551,8 +549,8 @@ status:
   rateIn: 6/m
   rateOut: 6/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -565,11 +563,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: TaskQueue
 metadata:
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   generation: 1
   name: typescript-later
   namespace: released
-  uid: cbe10b4d-eeaf-4d5b-9360-7a0b66cfcec6
+  uid: cb1325f0-b338-44bc-8afd-7b4c7aab1caa
 spec:
   connection: volume
 status:
@@ -577,24 +575,24 @@ status:
     isRefused: false
     locations:
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
       - db: 2
-        id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+        id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
         prefix: ''
-        server: 127.0.0.1:19538
+        server: 127.0.0.1:19672
     queueName: typescript-later
     virtualHost: ''
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: tasks are sent to queue typescript-later of connection volume
       observedGeneration: 1
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:29Z'
-      message: 'the Redis at 127.0.0.1:19538 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
+    - lastTransitionTime: '2027-01-10T01:07:44Z'
+      message: 'the Redis at 127.0.0.1:19672 has no maxmemory, so the operator cannot warn before it runs out of memory and is killed: set maxmemory'
       observedGeneration: 1
       reason: NoMemoryLimit
       status: Unknown
@@ -604,13 +602,13 @@ status:
   held: 0
   inFlight: 0
   observedGeneration: 1
-  oldestSince: '2027-01-10T00:38:41Z'
+  oldestSince: '2027-01-10T01:07:53Z'
   queueName: typescript-later
   rateIn: 5/m
   rateOut: 0/m
   redisServers:
-    - address: 127.0.0.1:19538
-      id: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    - address: 127.0.0.1:19672
+      id: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
       maxClients: 10000
       refusesClients: false
       roles:
@@ -623,11 +621,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: WorkerPool
 metadata:
-  creationTimestamp: '2027-01-10T00:38:37Z'
+  creationTimestamp: '2027-01-10T01:07:51Z'
   generation: 1
   name: configured
   namespace: released
-  uid: 420b51b6-8d7b-4d71-905e-97075738b6fb
+  uid: 8d8800b2-aac0-4fe5-8ee3-427532f0d32b
 spec:
   concurrency: 1
   drainTimeout: 1h
@@ -642,36 +640,36 @@ spec:
 status:
   conditions:
     - causes:
-        - node: cpu-1
-          pod: configured-64dbbdb4d6-jw7gd
+        - node: gpu-1
+          pod: configured-5785b76f87-22kfl
           reason: WorkerUnresponsive
-      lastTransitionTime: '2027-01-10T00:38:53Z'
-      message: 'the worker in pod configured-64dbbdb4d6-jw7gd on node cpu-1 has not reported to the Redis at 127.0.0.1:19538 since 2027-01-10T00:38:41Z: it is cut off from that server, or a task blocks its process. The pod counts as no capacity; if it does not recover, delete it'
+      lastTransitionTime: '2027-01-10T01:08:06Z'
+      message: 'the worker in pod configured-5785b76f87-22kfl on node gpu-1 has not reported to the Redis at 127.0.0.1:19672 since 2027-01-10T01:07:54Z: it is cut off from that server, or a task blocks its process. The pod counts as no capacity; if it does not recover, delete it'
       observedGeneration: 1
       reason: WorkerUnresponsive
       status: 'False'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:37Z'
+    - lastTransitionTime: '2027-01-10T01:07:51Z'
       message: the number of pods is fixed at 1
       observedGeneration: 1
       reason: NotAutoscaled
       status: 'False'
       type: ScalingLimited
-    - lastTransitionTime: '2027-01-10T00:38:37Z'
+    - lastTransitionTime: '2027-01-10T01:07:51Z'
       message: there are no pods
       observedGeneration: 1
       reason: NoPods
       status: 'True'
       type: PodsSchedulable
-    - lastTransitionTime: '2027-01-10T00:38:53Z'
-      message: 'the worker in pod configured-64dbbdb4d6-jw7gd on node cpu-1 has not reported to the Redis at 127.0.0.1:19538 since 2027-01-10T00:38:41Z: it is cut off from that server, or a task blocks its process. The pod counts as no capacity; if it does not recover, delete it'
+    - lastTransitionTime: '2027-01-10T01:08:06Z'
+      message: 'the worker in pod configured-5785b76f87-22kfl on node gpu-1 has not reported to the Redis at 127.0.0.1:19672 since 2027-01-10T01:07:54Z: it is cut off from that server, or a task blocks its process. The pod counts as no capacity; if it does not recover, delete it'
       observedGeneration: 1
       reason: WorkerUnresponsive
       status: Unknown
       type: Stalled
   continuesCanvases: true
   lastDecision:
-    at: '2027-01-10T00:38:37Z'
+    at: '2027-01-10T01:07:51Z'
     inputs:
       currentReplicas: 0
     reason: Fixed
@@ -679,8 +677,8 @@ status:
   observedGeneration: 1
   podStart:
     latest:
-      - 3.1s
-    usual: 3.1s
+      - 2.9s
+    usual: 2.9s
   readyReplicas: 0
   releaseHealth:
     history:
@@ -690,7 +688,7 @@ status:
           - ConfigMap model
     image: shop:1
     release: 41095edf890572d1
-    workingSince: '2027-01-10T00:38:41Z'
+    workingSince: '2027-01-10T01:07:54Z'
   replicas: 1
   rolledOutGeneration: 1
   selector: app.kubernetes.io/managed-by=arpeggio,arpeggio.dev/pool=configured
@@ -702,11 +700,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: WorkerPool
 metadata:
-  creationTimestamp: '2027-01-10T00:38:19Z'
+  creationTimestamp: '2027-01-10T01:07:35Z'
   generation: 1
   name: default
   namespace: released
-  uid: fa8e7701-ae92-4a85-8b58-d58536fb70eb
+  uid: 64d89b57-1a86-427a-a915-66f8b816c3d9
 spec:
   concurrency: 1
   drainTimeout: 1h
@@ -717,26 +715,26 @@ spec:
   runtime: TypeScript
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: there is no work, so the pool is scaled to zero
       observedGeneration: 1
       reason: ScaledToZero
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: the number of pods is fixed at 0
       observedGeneration: 1
       reason: NotAutoscaled
       status: 'False'
       type: ScalingLimited
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: there are no pods
       observedGeneration: 1
       reason: NoPods
       status: 'True'
       type: PodsSchedulable
   lastDecision:
-    at: '2027-01-10T00:38:27Z'
+    at: '2027-01-10T01:07:42Z'
     inputs:
       currentReplicas: 0
     reason: Fixed
@@ -764,11 +762,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: WorkerPool
 metadata:
-  creationTimestamp: '2027-01-10T00:38:45Z'
+  creationTimestamp: '2027-01-10T01:07:58Z'
   generation: 2
   name: full-rabbit
   namespace: released
-  uid: 18ea8be5-439f-46fb-8f58-4f9119e45995
+  uid: 3f52ff1d-cd10-4f4c-9b66-13ee25fc9669
 spec:
   concurrency: 1
   drainTimeout: 1h
@@ -779,25 +777,25 @@ spec:
   runtime: TypeScript
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:51Z'
+    - lastTransitionTime: '2027-01-10T01:08:02Z'
       message: 1 pod is ready
       observedGeneration: 2
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:45Z'
+    - lastTransitionTime: '2027-01-10T01:07:58Z'
       message: the number of pods is fixed at 1
       observedGeneration: 2
       reason: NotAutoscaled
       status: 'False'
       type: ScalingLimited
-    - lastTransitionTime: '2027-01-10T00:38:45Z'
+    - lastTransitionTime: '2027-01-10T01:07:58Z'
       message: all pods are scheduled
       observedGeneration: 2
       reason: AllScheduled
       status: 'True'
       type: PodsSchedulable
-    - lastTransitionTime: '2027-01-10T00:39:08Z'
+    - lastTransitionTime: '2027-01-10T01:08:12Z'
       message: the release is Failing, because it fails tasks that worked before; see kubectl arpeggio why
       observedGeneration: 2
       reason: ReleaseFailing
@@ -805,11 +803,11 @@ status:
       type: Stalled
   continuesCanvases: true
   earlierDecisions:
-    - at: '2027-01-10T00:38:45Z'
+    - at: '2027-01-10T01:07:58Z'
       reason: Fixed
       replicas: 0
   lastDecision:
-    at: '2027-01-10T00:38:46Z'
+    at: '2027-01-10T01:07:58Z'
     inputs:
       currentReplicas: 0
     reason: Fixed
@@ -817,19 +815,25 @@ status:
   observedGeneration: 2
   podStart:
     latest:
-      - 4.8s
-      - 4.6s
-    usual: 4.8s
+      - 3s
+      - 3.6s
+    usual: 3.6s
   readyReplicas: 2
+  recentFailures:
+    errorType: RangeError
+    failed: 10
+    lastFailedAt: '2027-01-10T01:08:11Z'
+    task: fickle
+    total: 10
   releaseHealth:
     history:
       - image: shop:2
         release: 2ee0f3779163f912
         sources: []
         tasks:
-          - failed: 7
+          - failed: 11
             name: fickle
-            total: 7
+            total: 11
       - hasWorked: true
         image: shop:1
         release: 9645e5410b0f8752
@@ -843,17 +847,17 @@ status:
       image: shop:1
       release: 9645e5410b0f8752
     release: 2ee0f3779163f912
-    since: '2027-01-10T00:39:08Z'
+    since: '2027-01-10T01:08:12Z'
     tasks:
       - before:
           failed: 0
           total: 20
         errorType: RangeError
-        failed: 7
+        failed: 11
         isNetworkError: false
-        lastFailedAt: '2027-01-10T00:39:07Z'
+        lastFailedAt: '2027-01-10T01:08:11Z'
         name: fickle
-        total: 7
+        total: 11
     verdict: Failing
   replicas: 2
   rolledOutGeneration: 1
@@ -866,11 +870,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: WorkerPool
 metadata:
-  creationTimestamp: '2027-01-10T00:38:19Z'
+  creationTimestamp: '2027-01-10T01:07:35Z'
   generation: 1
   name: nobody
   namespace: released
-  uid: d7fd4a67-2316-4f4b-8219-33320bcb7cee
+  uid: e1e5bed6-e861-4429-8579-9f46900a7d1b
 spec:
   concurrency: 1
   drainTimeout: 1h
@@ -881,26 +885,26 @@ spec:
   runtime: TypeScript
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: there is no work, so the pool is scaled to zero
       observedGeneration: 1
       reason: ScaledToZero
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: the number of pods is fixed at 0
       observedGeneration: 1
       reason: NotAutoscaled
       status: 'False'
       type: ScalingLimited
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: there are no pods
       observedGeneration: 1
       reason: NoPods
       status: 'True'
       type: PodsSchedulable
   lastDecision:
-    at: '2027-01-10T00:38:27Z'
+    at: '2027-01-10T01:07:42Z'
     inputs:
       currentReplicas: 0
     reason: Fixed
@@ -928,11 +932,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: WorkerPool
 metadata:
-  creationTimestamp: '2027-01-10T00:38:45Z'
+  creationTimestamp: '2027-01-10T01:07:58Z'
   generation: 2
   name: pending-redis
   namespace: released
-  uid: aa4f178d-618c-47fa-9338-d8007bcd6055
+  uid: cc08b719-56d1-44ae-b025-5fdb4918a30d
 spec:
   concurrency: 1
   drainTimeout: 1h
@@ -943,31 +947,37 @@ spec:
   runtime: TypeScript
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:51Z'
+    - lastTransitionTime: '2027-01-10T01:08:07Z'
       message: 1 pod is ready
       observedGeneration: 2
       reason: Ready
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:45Z'
+    - lastTransitionTime: '2027-01-10T01:07:58Z'
       message: the number of pods is fixed at 1
       observedGeneration: 2
       reason: NotAutoscaled
       status: 'False'
       type: ScalingLimited
-    - lastTransitionTime: '2027-01-10T00:38:45Z'
+    - lastTransitionTime: '2027-01-10T01:07:58Z'
       message: all pods are scheduled
       observedGeneration: 2
       reason: AllScheduled
       status: 'True'
       type: PodsSchedulable
+    - lastTransitionTime: '2027-01-10T01:08:06Z'
+      message: the current spec is not rolled out yet
+      observedGeneration: 2
+      reason: Progressing
+      status: 'True'
+      type: Reconciling
   continuesCanvases: true
   earlierDecisions:
-    - at: '2027-01-10T00:38:45Z'
+    - at: '2027-01-10T01:07:58Z'
       reason: Fixed
       replicas: 0
   lastDecision:
-    at: '2027-01-10T00:38:46Z'
+    at: '2027-01-10T01:07:59Z'
     inputs:
       currentReplicas: 0
     reason: Fixed
@@ -975,10 +985,10 @@ status:
   observedGeneration: 2
   podStart:
     latest:
-      - 3.7s
-      - 5.4s
-    usual: 5.4s
-  readyReplicas: 1
+      - 3s
+      - 3.5s
+    usual: 3.5s
+  readyReplicas: 2
   releaseHealth:
     history:
       - image: shop:2
@@ -993,12 +1003,9 @@ status:
       image: shop:1
       release: 14292b3df7282219
     release: 72fb29f0873850d4
-  replicas: 1
-  rolledOutGeneration: 2
+  replicas: 2
+  rolledOutGeneration: 1
   selector: app.kubernetes.io/managed-by=arpeggio,arpeggio.dev/pool=pending-redis
-  slots:
-    busy: 0
-    free: 4
   template:
     hash: 72fb29f0873850d4
     state: Verified
@@ -1007,11 +1014,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: WorkerPool
 metadata:
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   generation: 1
   name: python
   namespace: released
-  uid: 826dc50b-649a-44e1-a5b2-cf69dd0fdc1d
+  uid: 28f251b1-4200-4f03-8a8a-822f8ee14dc5
 spec:
   autoscaling:
     maxReplicas: 1
@@ -1031,19 +1038,19 @@ spec:
   runtime: Celery
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:29Z'
+    - lastTransitionTime: '2027-01-10T01:07:45Z'
       message: 0 of 1 pods are ready; see the condition PodsSchedulable
       observedGeneration: 1
       reason: Progressing
       status: 'False'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:39:07Z'
+    - lastTransitionTime: '2027-01-10T01:08:12Z'
       message: the number of pods matches the load
       observedGeneration: 1
       reason: WithinBounds
       status: 'False'
       type: ScalingLimited
-    - lastTransitionTime: '2027-01-10T00:38:30Z'
+    - lastTransitionTime: '2027-01-10T01:07:45Z'
       message: '1 of 1 pods cannot be scheduled: 0/4 nodes are available: persistentvolumeclaim "large" not found. not found. Fix that volume claim, or name another one in spec.volumes or in the key "values" of the connection Secret'
       observedGeneration: 1
       reason: Unschedulable
@@ -1053,13 +1060,13 @@ status:
         - queues:
             - celery
           reason: QueueMissing
-      lastTransitionTime: '2027-01-10T00:38:38Z'
+      lastTransitionTime: '2027-01-10T01:07:50Z'
       message: 'the app names the queue celery, which has no TaskQueue, so a task sent there would start no pod: if tasks are sent there and no other worker consumes them, create a TaskQueue with this queueName, and list it in spec.queues of a pool; do not serve a queue of dead letters, because a worker would run and remove them'
       observedGeneration: 1
       reason: QueueMissing
       status: 'False'
       type: SettingsSafe
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: the current spec is not rolled out yet
       observedGeneration: 1
       reason: Progressing
@@ -1067,11 +1074,11 @@ status:
       type: Reconciling
   continuesCanvases: true
   earlierDecisions:
-    - at: '2027-01-10T00:38:27Z'
+    - at: '2027-01-10T01:07:42Z'
       reason: UnknownDepth
       replicas: 0
   lastDecision:
-    at: '2027-01-10T00:39:07Z'
+    at: '2027-01-10T01:08:12Z'
     inputs:
       batchSize: 4
       currentReplicas: 1
@@ -1085,7 +1092,7 @@ status:
     reason: Demand
     replicas: 1
     resize:
-      at: '2027-01-10T00:38:29Z'
+      at: '2027-01-10T01:07:44Z'
       reason: MinReplicas
   observedGeneration: 1
   readyReplicas: 0
@@ -1096,12 +1103,12 @@ status:
         sources: []
     image: shop:1
     release: 4ccbadecd45ec4b8
-    workingSince: '2027-01-10T00:38:38Z'
+    workingSince: '2027-01-10T01:07:50Z'
   replacedProcesses:
-    - at: '2027-01-10T00:38:44Z'
+    - at: '2027-01-10T01:07:56Z'
       count: 1
       cudaError: CUDA_ERROR_ASSERT
-      pod: python-fd69cbb9b-zgx89
+      pod: python-5849d75955-mgvs4
       task: break_context
   replicas: 1
   selector: app.kubernetes.io/managed-by=arpeggio,arpeggio.dev/pool=python
@@ -1116,11 +1123,11 @@ status:
 apiVersion: arpeggio.dev/v1alpha1
 kind: WorkerPool
 metadata:
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   generation: 1
   name: typescript-later
   namespace: released
-  uid: 873fa2eb-654f-4ba9-ab6c-babb56bc1008
+  uid: 6e0f09a9-b757-4c44-a44c-967950cb6649
 spec:
   concurrency: 1
   drainTimeout: 1h
@@ -1132,26 +1139,26 @@ spec:
   runtime: TypeScript
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:28Z'
+    - lastTransitionTime: '2027-01-10T01:07:43Z'
       message: there is no work, so the pool is scaled to zero
       observedGeneration: 1
       reason: ScaledToZero
       status: 'True'
       type: Ready
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: the number of pods is fixed at 0
       observedGeneration: 1
       reason: NotAutoscaled
       status: 'False'
       type: ScalingLimited
-    - lastTransitionTime: '2027-01-10T00:38:27Z'
+    - lastTransitionTime: '2027-01-10T01:07:42Z'
       message: there are no pods
       observedGeneration: 1
       reason: NoPods
       status: 'True'
       type: PodsSchedulable
   lastDecision:
-    at: '2027-01-10T00:38:27Z'
+    at: '2027-01-10T01:07:42Z'
     inputs:
       currentReplicas: 0
     reason: Fixed
@@ -1181,9 +1188,9 @@ kind: Deployment
 metadata:
   name: configured
   namespace: released
-  uid: 46562b44-6d88-4bb9-a2a1-75f8105ff3f4
+  uid: 127743bb-acdc-4e21-bdbc-e4629cd1016b
   generation: 1
-  creationTimestamp: '2027-01-10T00:38:37Z'
+  creationTimestamp: '2027-01-10T01:07:51Z'
   labels:
     app.kubernetes.io/instance: configured
     app.kubernetes.io/managed-by: arpeggio
@@ -1191,14 +1198,14 @@ metadata:
     arpeggio.dev/pool: configured
   annotations:
     arpeggio.dev/applied-for: c1359caa0ea82c7e.8a24b47657ecc064.41095edf890572d1
-    arpeggio.dev/connection-digest: b4a369285f5959a90cb264e3dd9044ea2c9a03678b4e7b0e6be3b331661be507
+    arpeggio.dev/connection-digest: ee4dfd0a890a6063029a8b0b7f84ddb8b7b2f9ec01322acf514ca0e39b903725
     arpeggio.dev/first-release: 41095edf890572d1
     deployment.kubernetes.io/revision: '1'
   ownerReferences:
     - apiVersion: arpeggio.dev/v1alpha1
       kind: WorkerPool
       name: configured
-      uid: 420b51b6-8d7b-4d71-905e-97075738b6fb
+      uid: 8d8800b2-aac0-4fe5-8ee3-427532f0d32b
       controller: true
       blockOwnerDeletion: true
 spec:
@@ -1215,7 +1222,7 @@ spec:
         app.kubernetes.io/name: arpeggio-worker
         arpeggio.dev/pool: configured
       annotations:
-        arpeggio.dev/connection-version: b1d3cec0-9201-4479-bb99-62207ac4c5f9/392
+        arpeggio.dev/connection-version: 3a763061-7d46-4b6d-8c12-b390297f3462/386
     spec:
       volumes:
         - name: tmp
@@ -1372,25 +1379,25 @@ status:
   conditions:
     - type: Available
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:47Z'
-      lastTransitionTime: '2027-01-10T00:38:47Z'
+      lastUpdateTime: '2027-01-10T01:08:01Z'
+      lastTransitionTime: '2027-01-10T01:08:01Z'
       reason: MinimumReplicasAvailable
       message: Deployment has minimum availability.
     - type: Progressing
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:47Z'
-      lastTransitionTime: '2027-01-10T00:38:37Z'
+      lastUpdateTime: '2027-01-10T01:08:01Z'
+      lastTransitionTime: '2027-01-10T01:07:51Z'
       reason: NewReplicaSetAvailable
-      message: ReplicaSet "configured-64dbbdb4d6" has successfully progressed.
+      message: ReplicaSet "configured-5785b76f87" has successfully progressed.
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: default
   namespace: released
-  uid: 0acd973b-6ab8-486e-90e7-69e574cfc1ec
+  uid: edd4dece-bdcc-4034-b05e-439ca3d9e5e8
   generation: 2
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   labels:
     app.kubernetes.io/instance: default
     app.kubernetes.io/managed-by: arpeggio
@@ -1398,14 +1405,14 @@ metadata:
     arpeggio.dev/pool: default
   annotations:
     arpeggio.dev/applied-for: c1359caa0ea82c7e.f445dee1025d9f56.8da1eeb9b51bae60
-    arpeggio.dev/connection-digest: b4a369285f5959a90cb264e3dd9044ea2c9a03678b4e7b0e6be3b331661be507
+    arpeggio.dev/connection-digest: ee4dfd0a890a6063029a8b0b7f84ddb8b7b2f9ec01322acf514ca0e39b903725
     arpeggio.dev/first-release: 8da1eeb9b51bae60
     deployment.kubernetes.io/revision: '2'
   ownerReferences:
     - apiVersion: arpeggio.dev/v1alpha1
       kind: WorkerPool
       name: default
-      uid: fa8e7701-ae92-4a85-8b58-d58536fb70eb
+      uid: 64d89b57-1a86-427a-a915-66f8b816c3d9
       controller: true
       blockOwnerDeletion: true
 spec:
@@ -1422,7 +1429,7 @@ spec:
         app.kubernetes.io/name: arpeggio-worker
         arpeggio.dev/pool: default
       annotations:
-        arpeggio.dev/connection-version: b1d3cec0-9201-4479-bb99-62207ac4c5f9/392
+        arpeggio.dev/connection-version: 3a763061-7d46-4b6d-8c12-b390297f3462/386
     spec:
       volumes:
         - name: tmp
@@ -1572,25 +1579,25 @@ status:
   conditions:
     - type: Available
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:27Z'
-      lastTransitionTime: '2027-01-10T00:38:27Z'
+      lastUpdateTime: '2027-01-10T01:07:42Z'
+      lastTransitionTime: '2027-01-10T01:07:42Z'
       reason: MinimumReplicasAvailable
       message: Deployment has minimum availability.
     - type: Progressing
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:28Z'
-      lastTransitionTime: '2027-01-10T00:38:27Z'
+      lastUpdateTime: '2027-01-10T01:07:43Z'
+      lastTransitionTime: '2027-01-10T01:07:42Z'
       reason: NewReplicaSetAvailable
-      message: ReplicaSet "default-68c9784487" has successfully progressed.
+      message: ReplicaSet "default-6976f79b68" has successfully progressed.
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: full-rabbit
   namespace: released
-  uid: 375c1507-3de0-4131-9216-5928f79a3e7f
+  uid: f51567f4-f708-4df3-9c2e-10e7f2ae3e63
   generation: 3
-  creationTimestamp: '2027-01-10T00:38:45Z'
+  creationTimestamp: '2027-01-10T01:07:58Z'
   labels:
     app.kubernetes.io/instance: full-rabbit
     app.kubernetes.io/managed-by: arpeggio
@@ -1598,14 +1605,14 @@ metadata:
     arpeggio.dev/pool: full-rabbit
   annotations:
     arpeggio.dev/applied-for: c1359caa0ea82c7e.92c97ef2147150b5.2ee0f3779163f912
-    arpeggio.dev/connection-digest: 88c5b84ffee14eff5b42ce3e12631b631279f26ce62d17629e6b9a94fee0a3d2
+    arpeggio.dev/connection-digest: f42bd507aaac31456baa0e03bbcc2718326f55daacc95741869e8e38afc65afc
     arpeggio.dev/first-release: 9645e5410b0f8752
     deployment.kubernetes.io/revision: '3'
   ownerReferences:
     - apiVersion: arpeggio.dev/v1alpha1
       kind: WorkerPool
       name: full-rabbit
-      uid: 18ea8be5-439f-46fb-8f58-4f9119e45995
+      uid: 3f52ff1d-cd10-4f4c-9b66-13ee25fc9669
       controller: true
       blockOwnerDeletion: true
 spec:
@@ -1622,7 +1629,7 @@ spec:
         app.kubernetes.io/name: arpeggio-worker
         arpeggio.dev/pool: full-rabbit
       annotations:
-        arpeggio.dev/connection-version: cd185722-a1b8-4af7-84e1-2e22136232aa/405
+        arpeggio.dev/connection-version: b0ec79ae-1181-422f-bf71-61aa174f1d18/400
         arpeggio.dev/release: 2ee0f3779163f912
     spec:
       volumes:
@@ -1769,33 +1776,34 @@ spec:
   progressDeadlineSeconds: 600
 status:
   observedGeneration: 3
-  replicas: 1
+  replicas: 2
   updatedReplicas: 1
-  readyReplicas: 1
+  readyReplicas: 2
   availableReplicas: 1
+  unavailableReplicas: 1
   terminatingReplicas: 0
   conditions:
     - type: Available
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:56Z'
-      lastTransitionTime: '2027-01-10T00:38:56Z'
+      lastUpdateTime: '2027-01-10T01:08:08Z'
+      lastTransitionTime: '2027-01-10T01:08:08Z'
       reason: MinimumReplicasAvailable
       message: Deployment has minimum availability.
     - type: Progressing
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:39:10Z'
-      lastTransitionTime: '2027-01-10T00:38:45Z'
-      reason: NewReplicaSetAvailable
-      message: ReplicaSet "full-rabbit-67b66546f4" has successfully progressed.
+      lastUpdateTime: '2027-01-10T01:08:08Z'
+      lastTransitionTime: '2027-01-10T01:07:58Z'
+      reason: ReplicaSetUpdated
+      message: ReplicaSet "full-rabbit-66ffbf6c7f" is progressing.
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: nobody
   namespace: released
-  uid: e4648d1a-682f-4652-a26b-e693ea8d5d40
+  uid: b3f01f69-48eb-4796-b50d-80d68b3873ec
   generation: 2
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   labels:
     app.kubernetes.io/instance: nobody
     app.kubernetes.io/managed-by: arpeggio
@@ -1803,14 +1811,14 @@ metadata:
     arpeggio.dev/pool: nobody
   annotations:
     arpeggio.dev/applied-for: c1359caa0ea82c7e.f445dee1025d9f56.1d874269a662ff39
-    arpeggio.dev/connection-digest: b4a369285f5959a90cb264e3dd9044ea2c9a03678b4e7b0e6be3b331661be507
+    arpeggio.dev/connection-digest: ee4dfd0a890a6063029a8b0b7f84ddb8b7b2f9ec01322acf514ca0e39b903725
     arpeggio.dev/first-release: 1d874269a662ff39
     deployment.kubernetes.io/revision: '2'
   ownerReferences:
     - apiVersion: arpeggio.dev/v1alpha1
       kind: WorkerPool
       name: nobody
-      uid: d7fd4a67-2316-4f4b-8219-33320bcb7cee
+      uid: e1e5bed6-e861-4429-8579-9f46900a7d1b
       controller: true
       blockOwnerDeletion: true
 spec:
@@ -1827,7 +1835,7 @@ spec:
         app.kubernetes.io/name: arpeggio-worker
         arpeggio.dev/pool: nobody
       annotations:
-        arpeggio.dev/connection-version: b1d3cec0-9201-4479-bb99-62207ac4c5f9/392
+        arpeggio.dev/connection-version: 3a763061-7d46-4b6d-8c12-b390297f3462/386
     spec:
       volumes:
         - name: tmp
@@ -1977,25 +1985,25 @@ status:
   conditions:
     - type: Available
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:27Z'
-      lastTransitionTime: '2027-01-10T00:38:27Z'
+      lastUpdateTime: '2027-01-10T01:07:42Z'
+      lastTransitionTime: '2027-01-10T01:07:42Z'
       reason: MinimumReplicasAvailable
       message: Deployment has minimum availability.
     - type: Progressing
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:28Z'
-      lastTransitionTime: '2027-01-10T00:38:27Z'
+      lastUpdateTime: '2027-01-10T01:07:43Z'
+      lastTransitionTime: '2027-01-10T01:07:42Z'
       reason: NewReplicaSetAvailable
-      message: ReplicaSet "nobody-664d48fcb9" has successfully progressed.
+      message: ReplicaSet "nobody-6d867fcf4b" has successfully progressed.
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: pending-redis
   namespace: released
-  uid: 0f993e4d-88af-41ea-bca2-387d418796a9
+  uid: 36412f88-5a92-424a-8bb1-47fbcfb98df3
   generation: 3
-  creationTimestamp: '2027-01-10T00:38:45Z'
+  creationTimestamp: '2027-01-10T01:07:58Z'
   labels:
     app.kubernetes.io/instance: pending-redis
     app.kubernetes.io/managed-by: arpeggio
@@ -2003,14 +2011,14 @@ metadata:
     arpeggio.dev/pool: pending-redis
   annotations:
     arpeggio.dev/applied-for: c1359caa0ea82c7e.92c97ef2147150b5.72fb29f0873850d4
-    arpeggio.dev/connection-digest: 76abd1364ed41592dd4f95684b79187fb5cd68b68668c3c834f81cb49c67aace
+    arpeggio.dev/connection-digest: a43b07bfa0d04730a6b911ba30da3afd8fa485ec67659f3485696aea21d2038a
     arpeggio.dev/first-release: 14292b3df7282219
     deployment.kubernetes.io/revision: '3'
   ownerReferences:
     - apiVersion: arpeggio.dev/v1alpha1
       kind: WorkerPool
       name: pending-redis
-      uid: aa4f178d-618c-47fa-9338-d8007bcd6055
+      uid: cc08b719-56d1-44ae-b025-5fdb4918a30d
       controller: true
       blockOwnerDeletion: true
 spec:
@@ -2027,7 +2035,7 @@ spec:
         app.kubernetes.io/name: arpeggio-worker
         arpeggio.dev/pool: pending-redis
       annotations:
-        arpeggio.dev/connection-version: 08ee22e5-633a-4740-bfb9-ca0684ebe691/404
+        arpeggio.dev/connection-version: a5fe060f-ea87-4e72-980b-05363ec85c33/399
         arpeggio.dev/release: 72fb29f0873850d4
     spec:
       volumes:
@@ -2174,33 +2182,34 @@ spec:
   progressDeadlineSeconds: 600
 status:
   observedGeneration: 3
-  replicas: 1
+  replicas: 2
   updatedReplicas: 1
-  readyReplicas: 1
+  readyReplicas: 2
   availableReplicas: 1
+  unavailableReplicas: 1
   terminatingReplicas: 0
   conditions:
     - type: Available
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:56Z'
-      lastTransitionTime: '2027-01-10T00:38:56Z'
+      lastUpdateTime: '2027-01-10T01:08:09Z'
+      lastTransitionTime: '2027-01-10T01:08:09Z'
       reason: MinimumReplicasAvailable
       message: Deployment has minimum availability.
     - type: Progressing
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:39:08Z'
-      lastTransitionTime: '2027-01-10T00:38:46Z'
-      reason: NewReplicaSetAvailable
-      message: ReplicaSet "pending-redis-6f6c8768f5" has successfully progressed.
+      lastUpdateTime: '2027-01-10T01:08:09Z'
+      lastTransitionTime: '2027-01-10T01:07:58Z'
+      reason: ReplicaSetUpdated
+      message: ReplicaSet "pending-redis-7d8f66b449" is progressing.
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: typescript-later
   namespace: released
-  uid: c70e387e-db86-4d79-9f1c-87281467fdc5
+  uid: 0e7e8938-871f-4f8e-91b0-d08eb3e6a8b8
   generation: 2
-  creationTimestamp: '2027-01-10T00:38:27Z'
+  creationTimestamp: '2027-01-10T01:07:42Z'
   labels:
     app.kubernetes.io/instance: typescript-later
     app.kubernetes.io/managed-by: arpeggio
@@ -2208,14 +2217,14 @@ metadata:
     arpeggio.dev/pool: typescript-later
   annotations:
     arpeggio.dev/applied-for: c1359caa0ea82c7e.f445dee1025d9f56.50723c16a87cc47c
-    arpeggio.dev/connection-digest: e7c98b02b52a04a77344e041aa53b5e5cd5bf26d10b314f41d595692f0e1260a
+    arpeggio.dev/connection-digest: 2038d290709d34c09dff4cf8bf39dda3193b413e819a635556a2694a14b008bb
     arpeggio.dev/first-release: 50723c16a87cc47c
     deployment.kubernetes.io/revision: '2'
   ownerReferences:
     - apiVersion: arpeggio.dev/v1alpha1
       kind: WorkerPool
       name: typescript-later
-      uid: 873fa2eb-654f-4ba9-ab6c-babb56bc1008
+      uid: 6e0f09a9-b757-4c44-a44c-967950cb6649
       controller: true
       blockOwnerDeletion: true
 spec:
@@ -2232,7 +2241,7 @@ spec:
         app.kubernetes.io/name: arpeggio-worker
         arpeggio.dev/pool: typescript-later
       annotations:
-        arpeggio.dev/connection-version: a23fcdd5-6dc0-46ce-9df4-20398abcfc2b/403
+        arpeggio.dev/connection-version: eb9152c5-d0fc-48ae-bfba-9ac0f143d1b6/398
     spec:
       volumes:
         - name: tmp
@@ -2406,27 +2415,27 @@ status:
   conditions:
     - type: Available
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:27Z'
-      lastTransitionTime: '2027-01-10T00:38:27Z'
+      lastUpdateTime: '2027-01-10T01:07:42Z'
+      lastTransitionTime: '2027-01-10T01:07:42Z'
       reason: MinimumReplicasAvailable
       message: Deployment has minimum availability.
     - type: Progressing
       status: 'True'
-      lastUpdateTime: '2027-01-10T00:38:29Z'
-      lastTransitionTime: '2027-01-10T00:38:27Z'
+      lastUpdateTime: '2027-01-10T01:07:44Z'
+      lastTransitionTime: '2027-01-10T01:07:42Z'
       reason: NewReplicaSetAvailable
-      message: ReplicaSet "typescript-later-6b4df8bbdb" has successfully progressed.
+      message: ReplicaSet "typescript-later-788f4d4484" has successfully progressed.
 ---
 apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
 metadata:
   annotations:
-    arpeggio.dev/ran: configured a7e62a68-1ca9-4c82-92c5-4db339ef6298 Succeeded
-  creationTimestamp: '2027-01-10T00:38:41Z'
+    arpeggio.dev/ran: configured 547f5a98-9560-4983-91df-041354ea9f55 Succeeded
+  creationTimestamp: '2027-01-10T01:07:54Z'
   generation: 1
   name: configured
   namespace: released
-  uid: a7e62a68-1ca9-4c82-92c5-4db339ef6298
+  uid: 547f5a98-9560-4983-91df-041354ea9f55
 spec:
   args:
     - configured
@@ -2436,8 +2445,8 @@ spec:
   task: gate
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:41Z'
-      message: 1 of 1 tasks succeeded; the cache was not used because pod configured-64dbbdb4d6-jw7gd started before one of its ConfigMaps or Secrets changed; restart the pods of WorkerPool configured
+    - lastTransitionTime: '2027-01-10T01:07:54Z'
+      message: 1 of 1 tasks succeeded
       observedGeneration: 1
       reason: Succeeded
       status: 'True'
@@ -2445,25 +2454,25 @@ status:
   cost:
     settled: true
   done: 1
-  duration: 269ms
+  duration: 163ms
   failed: 0
   failures: []
-  finishedAt: '2027-01-10T00:38:41Z'
+  finishedAt: '2027-01-10T01:07:54Z'
   handlers: []
   held: 0
   home:
     connection: arpeggio
-    runId: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    runId: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
   observedGeneration: 1
   progress: 1/1
   result: configured
-  resultTaskId: a7e62a68-1ca9-8000-8000-000000000000
+  resultTaskId: 547f5a98-9560-8000-8000-000000000000
   rev: 3
   round: 0
-  run: a7e62a681ca9
+  run: 547f5a989560
   running: 0
   shape: gate
-  startedAt: '2027-01-10T00:38:41Z'
+  startedAt: '2027-01-10T01:07:54Z'
   state: Succeeded
   step: ''
   steps:
@@ -2472,8 +2481,8 @@ status:
       pool: configured
       state: Succeeded
       task: gate
-      taskId: a7e62a68-1ca9-8000-8000-000000000000
-      worker: configured-64dbbdb4d6-jw7gd
+      taskId: 547f5a98-9560-8000-8000-000000000000
+      worker: configured-5785b76f87-22kfl
   tasks:
     - gate
   total: 1
@@ -2482,12 +2491,12 @@ apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
 metadata:
   annotations:
-    arpeggio.dev/ran: embedded 4c82be8a-a689-4689-979d-069c4383160f Succeeded
-  creationTimestamp: '2027-01-10T00:38:37Z'
+    arpeggio.dev/ran: embedded b95b8b5e-02bc-410a-bacd-aa6d3671e2b5 Succeeded
+  creationTimestamp: '2027-01-10T01:07:50Z'
   generation: 1
   name: embedded
   namespace: released
-  uid: 4c82be8a-a689-4689-979d-069c4383160f
+  uid: b95b8b5e-02bc-410a-bacd-aa6d3671e2b5
 spec:
   chain:
     - map:
@@ -2505,7 +2514,7 @@ spec:
       task: describe
 status:
   conditions:
-    - lastTransitionTime: '2027-01-10T00:38:38Z'
+    - lastTransitionTime: '2027-01-10T01:07:51Z'
       message: 3 of 3 tasks succeeded
       observedGeneration: 1
       reason: Succeeded
@@ -2517,12 +2526,12 @@ status:
   duration: 1.5s
   failed: 0
   failures: []
-  finishedAt: '2027-01-10T00:38:38Z'
+  finishedAt: '2027-01-10T01:07:51Z'
   handlers: []
   held: 0
   home:
     connection: volume
-    runId: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    runId: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
   images:
     - image: shop:1
       pool: python
@@ -2536,13 +2545,13 @@ status:
     - float32 [1.0, 1.5]
     - float32 [2.0, 2.5]
     - float32 [3.0, 3.5]
-  resultTaskId: 4c82be8a-a689-8000-8000-000000000000
-  rev: 5
+  resultTaskId: b95b8b5e-02bc-8000-8000-000000000000
+  rev: 4
   round: 0
-  run: 4c82be8aa689
+  run: b95b8b5e02bc
   running: 0
   shape: '[embed] → describe'
-  startedAt: '2027-01-10T00:38:37Z'
+  startedAt: '2027-01-10T01:07:50Z'
   state: Succeeded
   step: ''
   steps:
@@ -2555,7 +2564,7 @@ status:
       path: spec.chain[1]
       state: Succeeded
       task: describe
-      taskId: 4c82be8a-a689-8000-8000-0c0000000000
+      taskId: b95b8b5e-02bc-8000-8000-0c0000000000
   tasks:
     - embed
     - describe
@@ -2565,12 +2574,12 @@ apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
 metadata:
   annotations:
-    arpeggio.dev/ran: inline-python c07f5e96-f6eb-49d0-9113-b69c8cbcc67c Running
-  creationTimestamp: '2027-01-10T00:38:37Z'
+    arpeggio.dev/ran: inline-python 90d7cb16-b1fd-4f53-9cdd-082ff6a10a88 Running
+  creationTimestamp: '2027-01-10T01:07:50Z'
   generation: 1
   name: inline-python
   namespace: released
-  uid: c07f5e96-f6eb-49d0-9113-b69c8cbcc67c
+  uid: 90d7cb16-b1fd-4f53-9cdd-082ff6a10a88
 spec:
   chain:
     - queue: inline
@@ -2579,18 +2588,18 @@ spec:
       task: describe
 status:
   blockedBy: PoolScaledToZero
-  checkpoint: AvrAwOIJAgAAAgD_2KHorzQAAAMDAQACAQADAwEAANVw6zw
+  checkpoint: AvrAwOIJAgAAAgCu14zprzQAAAMDAQACAQADAwEAAMP42Fg
   conditions:
     - causes:
         - detail: WorkerPool typescript-later has no pods, because its spec.replicas is 0
           reason: PoolScaledToZero
-      lastTransitionTime: '2027-01-10T00:38:37Z'
+      lastTransitionTime: '2027-01-10T01:07:50Z'
       message: '1 of 2 tasks done; waiting for a worker: WorkerPool typescript-later has no pods, because its spec.replicas is 0. Try: kubectl scale workerpools.arpeggio.dev typescript-later -n released --replicas=1'
       observedGeneration: 1
       reason: Running
       status: Unknown
       type: Succeeded
-    - lastTransitionTime: '2027-01-10T00:38:37Z'
+    - lastTransitionTime: '2027-01-10T01:07:50Z'
       message: Running; see the condition Succeeded
       observedGeneration: 1
       reason: Running
@@ -2603,16 +2612,16 @@ status:
   held: 0
   home:
     connection: volume
-    runId: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    runId: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
   observedGeneration: 1
   progress: 1/2
-  resultTaskId: c07f5e96-f6eb-8000-8000-000000000000
+  resultTaskId: 90d7cb16-b1fd-8000-8000-000000000000
   rev: 2
   round: 0
-  run: c07f5e96f6eb
+  run: 90d7cb16b1fd
   running: 1
   shape: make → describe
-  startedAt: '2027-01-10T00:38:37Z'
+  startedAt: '2027-01-10T01:07:50Z'
   state: Running
   step: describe
   steps:
@@ -2620,13 +2629,13 @@ status:
       path: spec.chain[0]
       state: Succeeded
       task: make
-      taskId: c07f5e96-f6eb-8000-8000-040000000000
+      taskId: 90d7cb16-b1fd-8000-8000-040000000000
     - id: 2
       path: spec.chain[1]
       queue: python-later
       state: Queued
       task: describe
-      taskId: c07f5e96-f6eb-8000-8000-080000000000
+      taskId: 90d7cb16-b1fd-8000-8000-080000000000
   stuckPool: typescript-later
   tasks:
     - make
@@ -2637,12 +2646,12 @@ apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
 metadata:
   annotations:
-    arpeggio.dev/ran: inline-typescript 1668cfb8-d3cd-4081-ba91-bfe1c16544d3 Running
-  creationTimestamp: '2027-01-10T00:38:39Z'
+    arpeggio.dev/ran: inline-typescript 1b64d8f9-6f13-4dad-8451-937eed267fec Running
+  creationTimestamp: '2027-01-10T01:07:51Z'
   generation: 1
   name: inline-typescript
   namespace: released
-  uid: 1668cfb8-d3cd-4081-ba91-bfe1c16544d3
+  uid: 1b64d8f9-6f13-4dad-8451-937eed267fec
 spec:
   chain:
     - queue: inline
@@ -2651,18 +2660,18 @@ spec:
       task: show
 status:
   blockedBy: PoolScaledToZero
-  checkpoint: AsPk0tUKAgAAAgCu56HorzQAAAMDAQACAQADAwEAABNgXpM
+  checkpoint: AsPk0tUKAgAAAgDe4ozprzQAAAMDAQACAQADAwEAAFqJRqM
   conditions:
     - causes:
         - detail: WorkerPool typescript-later has no pods, because its spec.replicas is 0
           reason: PoolScaledToZero
-      lastTransitionTime: '2027-01-10T00:38:39Z'
+      lastTransitionTime: '2027-01-10T01:07:51Z'
       message: '1 of 2 tasks done; waiting for a worker: WorkerPool typescript-later has no pods, because its spec.replicas is 0. Try: kubectl scale workerpools.arpeggio.dev typescript-later -n released --replicas=1'
       observedGeneration: 1
       reason: Running
       status: Unknown
       type: Succeeded
-    - lastTransitionTime: '2027-01-10T00:38:39Z'
+    - lastTransitionTime: '2027-01-10T01:07:51Z'
       message: Running; see the condition Succeeded
       observedGeneration: 1
       reason: Running
@@ -2675,16 +2684,16 @@ status:
   held: 0
   home:
     connection: volume
-    runId: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    runId: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
   observedGeneration: 1
   progress: 1/2
-  resultTaskId: 1668cfb8-d3cd-8000-8000-000000000000
+  resultTaskId: 1b64d8f9-6f13-8000-8000-000000000000
   rev: 2
   round: 0
-  run: 1668cfb8d3cd
+  run: 1b64d8f96f13
   running: 1
   shape: make → show
-  startedAt: '2027-01-10T00:38:39Z'
+  startedAt: '2027-01-10T01:07:51Z'
   state: Running
   step: show
   steps:
@@ -2692,13 +2701,13 @@ status:
       path: spec.chain[0]
       state: Succeeded
       task: make
-      taskId: 1668cfb8-d3cd-8000-8000-040000000000
+      taskId: 1b64d8f9-6f13-8000-8000-040000000000
     - id: 2
       path: spec.chain[1]
       queue: typescript-later
       state: Queued
       task: show
-      taskId: 1668cfb8-d3cd-8000-8000-080000000000
+      taskId: 1b64d8f9-6f13-8000-8000-080000000000
   stuckPool: typescript-later
   tasks:
     - make
@@ -2709,12 +2718,12 @@ apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
 metadata:
   annotations:
-    arpeggio.dev/ran: stored-python 468cb4d1-6b01-4e27-aa10-cddabfa98e82 Running
-  creationTimestamp: '2027-01-10T00:38:40Z'
+    arpeggio.dev/ran: stored-python d3a9ea4a-f53c-4352-afdc-c2618463cd9e Running
+  creationTimestamp: '2027-01-10T01:07:53Z'
   generation: 1
   name: stored-python
   namespace: released
-  uid: 468cb4d1-6b01-4e27-aa10-cddabfa98e82
+  uid: d3a9ea4a-f53c-4352-afdc-c2618463cd9e
 spec:
   chain:
     - queue: stored
@@ -2723,18 +2732,18 @@ spec:
       task: describe
 status:
   blockedBy: PoolScaledToZero
-  checkpoint: AqOF3rkLAgAAAgD38KHorzQAAAMDAQACAQADAwEAAKKFiso
+  checkpoint: AqOF3rkLAgAAAgDP8YzprzQAAAMDAQACAQADAwEAABx0feM
   conditions:
     - causes:
         - detail: WorkerPool typescript-later has no pods, because its spec.replicas is 0
           reason: PoolScaledToZero
-      lastTransitionTime: '2027-01-10T00:38:40Z'
+      lastTransitionTime: '2027-01-10T01:07:53Z'
       message: '1 of 2 tasks done; waiting for a worker: WorkerPool typescript-later has no pods, because its spec.replicas is 0. Try: kubectl scale workerpools.arpeggio.dev typescript-later -n released --replicas=1'
       observedGeneration: 1
       reason: Running
       status: Unknown
       type: Succeeded
-    - lastTransitionTime: '2027-01-10T00:38:40Z'
+    - lastTransitionTime: '2027-01-10T01:07:53Z'
       message: Running; see the condition Succeeded
       observedGeneration: 1
       reason: Running
@@ -2747,16 +2756,16 @@ status:
   held: 0
   home:
     connection: volume
-    runId: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    runId: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
   observedGeneration: 1
   progress: 1/2
-  resultTaskId: 468cb4d1-6b01-8000-8000-000000000000
+  resultTaskId: d3a9ea4a-f53c-8000-8000-000000000000
   rev: 2
   round: 0
-  run: 468cb4d16b01
+  run: d3a9ea4af53c
   running: 1
   shape: make → describe
-  startedAt: '2027-01-10T00:38:40Z'
+  startedAt: '2027-01-10T01:07:53Z'
   state: Running
   step: describe
   steps:
@@ -2764,13 +2773,13 @@ status:
       path: spec.chain[0]
       state: Succeeded
       task: make
-      taskId: 468cb4d1-6b01-8000-8000-040000000000
+      taskId: d3a9ea4a-f53c-8000-8000-040000000000
     - id: 2
       path: spec.chain[1]
       queue: python-later
       state: Queued
       task: describe
-      taskId: 468cb4d1-6b01-8000-8000-080000000000
+      taskId: d3a9ea4a-f53c-8000-8000-080000000000
   stuckPool: typescript-later
   tasks:
     - make
@@ -2781,12 +2790,12 @@ apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
 metadata:
   annotations:
-    arpeggio.dev/ran: stored-typescript b605a637-94f2-4bf8-a7dc-f998f3bcfae6 Running
-  creationTimestamp: '2027-01-10T00:38:41Z'
+    arpeggio.dev/ran: stored-typescript e854b73d-b498-4d13-abd9-30c43798812f Running
+  creationTimestamp: '2027-01-10T01:07:55Z'
   generation: 1
   name: stored-typescript
   namespace: released
-  uid: b605a637-94f2-4bf8-a7dc-f998f3bcfae6
+  uid: e854b73d-b498-4d13-abd9-30c43798812f
 spec:
   chain:
     - queue: stored
@@ -2795,18 +2804,18 @@ spec:
       task: show
 status:
   blockedBy: PoolScaledToZero
-  checkpoint: At3YjZMKAgAAAgDj-qHorzQAAAMDAQACAQADAwEAAIxb9zo
+  checkpoint: At3YjZMKAgAAAgDB_YzprzQAAAMDAQACAQADAwEAAMjelnw
   conditions:
     - causes:
         - detail: WorkerPool typescript-later has no pods, because its spec.replicas is 0
           reason: PoolScaledToZero
-      lastTransitionTime: '2027-01-10T00:38:41Z'
+      lastTransitionTime: '2027-01-10T01:07:55Z'
       message: '1 of 2 tasks done; waiting for a worker: WorkerPool typescript-later has no pods, because its spec.replicas is 0. Try: kubectl scale workerpools.arpeggio.dev typescript-later -n released --replicas=1'
       observedGeneration: 1
       reason: Running
       status: Unknown
       type: Succeeded
-    - lastTransitionTime: '2027-01-10T00:38:41Z'
+    - lastTransitionTime: '2027-01-10T01:07:55Z'
       message: Running; see the condition Succeeded
       observedGeneration: 1
       reason: Running
@@ -2819,16 +2828,16 @@ status:
   held: 0
   home:
     connection: volume
-    runId: 475d04996de346cc4cd65bc3b198fadea52ce2cb
+    runId: 97bceb6b5ce2e1ecfbd240d976b23b95125477b7
   observedGeneration: 1
   progress: 1/2
-  resultTaskId: b605a637-94f2-8000-8000-000000000000
+  resultTaskId: e854b73d-b498-8000-8000-000000000000
   rev: 2
   round: 0
-  run: b605a63794f2
+  run: e854b73db498
   running: 1
   shape: make → show
-  startedAt: '2027-01-10T00:38:41Z'
+  startedAt: '2027-01-10T01:07:55Z'
   state: Running
   step: show
   steps:
@@ -2836,13 +2845,13 @@ status:
       path: spec.chain[0]
       state: Succeeded
       task: make
-      taskId: b605a637-94f2-8000-8000-040000000000
+      taskId: e854b73d-b498-8000-8000-040000000000
     - id: 2
       path: spec.chain[1]
       queue: typescript-later
       state: Queued
       task: show
-      taskId: b605a637-94f2-8000-8000-080000000000
+      taskId: e854b73d-b498-8000-8000-080000000000
   stuckPool: typescript-later
   tasks:
     - make
@@ -2854,7 +2863,7 @@ apiVersion: v1
 metadata:
   name: model
   namespace: released
-  uid: 00650fb6-3b6f-441a-9c8b-ae7def58278b
-  creationTimestamp: '2027-01-10T00:38:37Z'
+  uid: f62763b2-42b5-4b95-a134-9e11d09b70f2
+  creationTimestamp: '2027-01-10T01:07:50Z'
 data:
   MODEL: small
