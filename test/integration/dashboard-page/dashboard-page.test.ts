@@ -107,7 +107,7 @@ describe('the dashboard', () => {
     const workflows: Change<'workflows'> = { topic: 'workflows', isWhole: true, rows: [], gone: [] };
     await page.route('**/api/changes*', (route) => route.fulfill({ body: `data: ${JSON.stringify(workflows)}\n\n` }));
     await page.reload();
-    await seen(page, /Loading queues and pools/);
+    await seen(page, /Loading runs, queues and pools/);
     expect(await page.getByText('Nothing needs you').count()).toBe(0);
   });
 
