@@ -188,7 +188,7 @@ describe.each(testedRecordings(10))('after an upgrade from Arpeggio $version', (
     const withVerdict = heldPools.filter(({ hasVerdict }) => hasVerdict);
     const withoutVerdict = heldPools.filter(({ hasVerdict }) => !hasVerdict);
 
-    /** Held calls wait in the schedule for up to an hour. This lets that time pass. */
+    /** Calls that were held at `maxKept` wait in the schedule for up to an hour. This lets that time pass. */
     async function skipHold({ pool, connection }: HeldPool): Promise<void> {
       const { results } = lab.connections[connection];
       const schedule = `${connection === 'rabbit' ? booksOf(lab) : ''}arp:eta:`;
@@ -226,9 +226,8 @@ describe.each(testedRecordings(10))('after an upgrade from Arpeggio $version', (
       await expect.poll(() => ranIn(row), patiently).toEqual(callIdsOf(row).toSorted());
     });
 
-    test.for(withoutVerdict)('on $connection that were held before a verdict run once within an hour', async (row) => {
+    test.for(withoutVerdict)('on $connection that were held before a verdict run once', async (row) => {
       expect(heldIn(row).length).toBeGreaterThan(5);
-      await skipHold(row);
       const worker = await lab.serve(row.connection, row.pool, `new-${row.pool}`);
       await expect.poll(() => ranIn(row), patiently).toEqual(heldIn(row));
       await worker.stop('SIGTERM');
