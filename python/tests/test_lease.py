@@ -17,7 +17,9 @@ from arpeggio_launcher.liveness.work_done import WorkDone
 @pytest.mark.parametrize(('acknowledged', 'early'), [(True, ['q']), (False, [])])
 def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stopped(acknowledged, early):
     work, pod = WorkDone(), Mock(worker_pool='pool', slots=1, queues=['q'], keeps_result_store=False)
-    lease = Lease(pod, Mock(), Mock(is_cordoned=bool), Mock(), Mock(room=lambda: None), work, Mock(report=dict))
+    lease = Lease(
+        pod, Mock(), Mock(is_cordoned=bool, down_server=None), Mock(), Mock(room=lambda: None), work, Mock(report=dict)
+    )
     conclusion = Conclusion(Mock(), Mock(), Mock(), Mock(), work)
     ending = Ending('Stopped', {}, is_early=True)
     request = Mock(acknowledged=acknowledged, arpeggio_ending=ending, delivery_info={}, request_dict={})
@@ -52,7 +54,15 @@ def test_a_worker_reports_a_batch_of_single_calls_as_one_running_task_and_the_ti
 def test_a_worker_reports_a_batch_size_only_while_it_gets_batched_calls(monkeypatch):
     load, pod = BatchLoad(), Mock(worker_pool='pool', slots=1, queues=['q'], keeps_result_store=False)
     monkeypatch.setattr('arpeggio_launcher.liveness.lease.batch_load', load)
-    lease = Lease(pod, Mock(), Mock(is_cordoned=bool), Mock(), Mock(room=lambda: None), WorkDone(), Mock(report=dict))
+    lease = Lease(
+        pod,
+        Mock(),
+        Mock(is_cordoned=bool, down_server=None),
+        Mock(),
+        Mock(room=lambda: None),
+        WorkDone(),
+        Mock(report=dict),
+    )
     task = Mock(batch_size=8)
     task.name = 'model'
     for key, sizes in (('key', {'model': 8}), (None, None), ('key', {'model': 8})):

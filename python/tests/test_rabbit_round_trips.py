@@ -14,6 +14,7 @@ from redis.exceptions import RedisError
 from arpeggio_launcher import shared_with_operator as shared
 from arpeggio_launcher.on_rabbitmq.held_messages import HeldMessages
 from arpeggio_launcher.on_rabbitmq.keyed_intake import KeyedIntake
+from arpeggio_launcher.on_rabbitmq.paced_messages import PacedMessages
 from arpeggio_launcher.on_rabbitmq.rabbit_record import Batching, RabbitRecord
 from arpeggio_launcher.on_rabbitmq.record_batcher import RecordBatcher
 
@@ -125,6 +126,7 @@ def test_the_oldest_prefetched_message_gets_a_free_worker_slot_unless_messages_w
     consumer.timer.call_after = lambda seconds, call, args: seconds or call(*args)
     intake._consumer, intake._subscriptions.consumer, intake._dispatch = consumer, consumer.task_consumer, begun.append
     intake.slots, intake.queue_of = lambda: 1, lambda _: 'work'
+    intake._paced = PacedMessages(consumer.timer, intake._take)
     if keyed_queues != 'none':
         intake._fetcher = SimpleNamespace(is_idle=lambda: keyed_queues == 'empty')
     for name in 'abc':

@@ -9,7 +9,7 @@ from __future__ import annotations
 import contextlib
 import json
 import time
-from typing import Any, Callable, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Sequence
 
 from celery import Task
 from celery.app.task import Context
@@ -21,9 +21,11 @@ from ..connections.refused_writes import refused_writes
 from ..http_errors import retry_after_ms, status_of
 from ..replacing import Wrapper
 from ..shared_with_operator import ON_LOST_HEADER, REPORT_CALL_LUA
-from .in_flight_record import InFlightRecord
-from .instructions import Instructions
 from .message_origin import origin_of
+
+if TYPE_CHECKING:  # `arpeggio run` imports this module without `redis`.
+    from .in_flight_record import InFlightRecord
+    from .instructions import Instructions
 
 # Only the main process knows the rules of queues. It passes this entry in the `properties` of a request, which Celery
 # copies into no other message. The entry is there until the call has been reported.
