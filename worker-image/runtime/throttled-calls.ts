@@ -10,7 +10,8 @@ import { requeue } from './intake/requeue-unstarted.ts';
 import { tryUntilStored, type RetryPorts } from './try-until-stored.ts';
 import type { WorkerPorts } from './worker-ports.ts';
 
-export type ThrottlePorts = Pick<WorkerPorts, 'consumer' | 'nowMs'> & RetryPorts;
+export type ThrottlePorts = Pick<WorkerPorts, 'nowMs'> &
+  RetryPorts & { readonly consumer: Pick<WorkerPorts['consumer'], 'throttle'> };
 
 /** One call, or the calls that ran as one batch. */
 export interface EndedCalls {

@@ -168,6 +168,7 @@ describe('a task whose large arguments must first be fetched from an object stor
         after,
         nowMs: () => 0,
         newId: () => 'new',
+        consumer: {},
       },
       { queues: ['q'], concurrency: 1, hostname: 'w@h', trackStarted: false },
     );

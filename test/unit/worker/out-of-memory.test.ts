@@ -30,6 +30,7 @@ async function run(outcome: Outcome, headers: ReadonlyMap<string, JsonText>): Pr
       nowMs: systemClock.nowMs,
       after: systemClock.after,
       newId: randomUUID,
+      consumer: {},
     },
     { queues: ['q'], concurrency: 1, hostname: 'w@h', trackStarted: false },
   );
