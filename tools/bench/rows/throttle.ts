@@ -6,11 +6,12 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
+import { openAmqp } from '#io/brokers/rabbitmq/amqp/amqp-transport.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
 import { ROOT } from '../../../scripts/command.ts';
 import { plainConnection, withBroker, type TestConnection } from '../../../test/support/connection.ts';
 import { startLaunched } from '../../../test/support/launched-celery.ts';
-import { brokerAddressOf } from '../../../test/support/redis/clients.ts';
+import { amqpAddressOf, brokerAddressOf } from '../../../test/support/redis/clients.ts';
 import { startWorker } from '../../../test/support/worker-process.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import { launcherOf } from '../celery-pool.ts';
@@ -58,9 +59,7 @@ export const throttleRow: Row = {
   alone: (options, { measureRounds }) =>
     measureRounds(async () => {
       const values: Record<string, number | undefined> = {};
-      // The cases mostly wait, so those of one broker run together.
-      for (const together of Map.groupBy(cases, ({ broker }) => broker).values())
-        Object.assign(values, ...(await Promise.all(together.map((each) => measureCase(each, options)))));
+      for (const each of cases) Object.assign(values, await measureCase(each, options));
       return values as Values;
     }, 1),
 };
@@ -70,7 +69,7 @@ async function measureCase({ broker, runtime, kind, key }: Case, options: BenchO
   const redis = await startBenchRedis(options);
   const measure = async (amqpUrl?: string): Promise<Values> => {
     const connection = withBroker(plainConnection(redis.url), amqpUrl);
-    await storeRules(connection);
+    await prepareQueue(connection);
     const pods = await Promise.all(['one', 'two'].map((podUid) => startPod(runtime, { connection, podUid }, options)));
     try {
       const rabbit = amqpUrl === undefined ? {} : { rabbit: { url: amqpUrl, workerPid: pods[0]?.pid ?? 0 } };
@@ -84,7 +83,11 @@ async function measureCase({ broker, runtime, kind, key }: Case, options: BenchO
   return (broker === 'Redis' ? measure() : withRabbit(options, measure)).finally(() => redis.stop());
 }
 
-async function storeRules(connection: TestConnection): Promise<void> {
+/** Does what the operator does for a TaskQueue. */
+async function prepareQueue(connection: TestConnection): Promise<void> {
+  const address = amqpAddressOf(connection);
+  const transport = address && openAmqp({ address, name: 'benchmark' });
+  await transport?.prepare({ queue }).finally(() => transport.close());
   const { url, prefix } = brokerAddressOf(connection);
   const client = new Redis(url);
   try {
