@@ -24,6 +24,7 @@ import type { WorkerQueue } from '../staged-queue.ts';
 import { promptTokens, TokenBudget, type BudgetOptions } from '../token-budget.ts';
 
 const basePrompts = 1_000;
+const warmUpPrompts = 1_000;
 const slots = 16;
 const answerMs = 300;
 /** About 20 prompts a second, of the 100 that the slots could send. */
@@ -74,6 +75,8 @@ async function measureCase({ broker, runtime, kind, key }: Case, options: BenchO
     try {
       const rabbit = amqpUrl === undefined ? {} : { rabbit: { url: amqpUrl, workerPid: pods[0]?.pid ?? 0 } };
       const workerQueue = { name: queue, redisUrl: redis.url, ...rabbit };
+      // A TypeScript worker starts its threads on demand, and the start of a pod is not what this row measures.
+      await sendPrompts(workerQueue, { ...budget, kind, tokens: 1e9 }, sized(options, warmUpPrompts));
       const { refused, time } = await sendPrompts(workerQueue, { ...budget, kind }, sized(options, basePrompts));
       return { [`${key}-refused`]: refused, [`${key}-time`]: time };
     } finally {
@@ -87,7 +90,11 @@ async function measureCase({ broker, runtime, kind, key }: Case, options: BenchO
 async function prepareQueue(connection: TestConnection): Promise<void> {
   const address = amqpAddressOf(connection);
   const transport = address && openAmqp({ address, name: 'benchmark' });
-  await transport?.prepare({ queue }).finally(() => transport.close());
+  try {
+    await transport?.prepare({ queue });
+  } finally {
+    await transport?.close();
+  }
   const { url, prefix } = brokerAddressOf(connection);
   const client = new Redis(url);
   try {
