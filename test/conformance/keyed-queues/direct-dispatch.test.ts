@@ -166,17 +166,19 @@ test(`a \`unique\` call has the key and the duplicates that Arpeggio ${lastRelea
   const embed = '{"callbacks": null, "errbacks": null, "chain": null, "chord": null}';
   const bodies = ['a', 'ab', 'abc'].flatMap((tenant) => {
     const body = `[[1, ${embed}], {"tenant": "${tenant}"}, ${embed}]`;
-    return [body, body.replace('1', '2').replaceAll(' ', '')];
+    const withoutObject = body.replace(embed, '0');
+    return [body, withoutObject].flatMap((each) => [each, each.replace('1', '2').replaceAll(' ', '')]);
   });
   const sendAll = async (round: string): Promise<void> => {
     for (const [at, body] of bodies.entries())
       await queue.send(JSON.stringify({ ...(JSON.parse(call(`${round}${at}`)) as object), body: btoa(body) }));
   };
   await sendAll('first');
-  expect(await queue.take('pod.1', 9, released)).toHaveLength(bodies.length);
+  expect(await queue.take('pod.1', 20, released)).toHaveLength(bodies.length);
   await sendAll('again');
-  expect(await queue.take('pod.1', 9)).toEqual([]);
-  expect(await queue.tend()).toMatchObject({ merged: bodies.length });
+  expect(await queue.take('pod.1', 20)).toEqual([]);
+  // The release has not recorded the order of an argument's keys, so those duplicates only wait.
+  expect(await queue.tend()).toMatchObject({ merged: bodies.length / 2 });
 });
 
 function drawRules(chance: SeededRandom): Rules {
