@@ -101,8 +101,9 @@ test('the TypeScript client finishes reading a result before a later `forget`, a
 });
 
 test('a canvas sent from inside a task records that task as its sender, even when batched with canvases from other tasks', async () => {
+  const contextOf = (request: object) => ({ request, batchRequests: [request] }) as unknown as TaskContext;
   const sendIn = (id: string) =>
-    runWithOrigin({ context: () => ({ request: { id } }) as TaskContext, takeError: () => undefined }, async () => {
+    runWithOrigin({ context: () => contextOf({ id }), takeError: () => undefined }, async () => {
       await Promise.resolve();
       return canvasOf(1).delay();
     });

@@ -121,7 +121,7 @@ test.each([
     const square = app.task('square', { queue: 'on-wire' });
     const baggage = app.task('baggage', { queue: 'on-wire' });
     // As a task without an SDK does it.
-    const context = () => ({ request: { headers } }) as unknown as TaskContext;
+    const context = () => ({ request: { headers }, batchRequests: [] }) as unknown as TaskContext;
     const result = await runWithOrigin({ context, takeError: () => undefined }, () =>
       chain(square.s(3), baggage.s()).delay(),
     );
