@@ -32,7 +32,7 @@ function expectedIn(pool: Pool, broker: Broker): Record<string, string> {
   const inThread = (stack: string): string => (pool === 'asyncio' ? `blocking_calls ${stack}` : stack);
   const plain = `capture merged_calls dead_contexts failed_tasks tracer ${outer} ${inner}`;
   const layers = {
-    before_start: 'step_endings around_tasks',
+    before_start: 'calls step_endings around_tasks',
     plain,
     with_call: `capture merged_calls dead_contexts failed_tasks tracer ${outer} __call__ ${inner}`,
     ...(pool !== 'gevent' && pool !== 'eventlet' && { coroutine: `${plain} tasks` }),
@@ -89,7 +89,7 @@ describe('in the local runner `arpeggio run`', () => {
     ['plain', 'failed_tasks tracer around_tasks errbacks arguments halves'],
     ['with_call', 'failed_tasks tracer around_tasks __call__ errbacks arguments halves'],
     ['coroutine', 'failed_tasks tracer around_tasks errbacks arguments halves tasks'],
-    ['before_start', 'around_tasks'],
+    ['before_start', 'calls around_tasks'],
     ['storing', 'late_writes ignored_results late_writes results'],
     ['replacing', 'late_writes around_tasks replacement streamed_lists'],
   ])("Arpeggio's wrappers around a Celery task nest in the expected order (task %s)", async ([task, expected]) => {
