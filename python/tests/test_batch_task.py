@@ -1,11 +1,13 @@
 import os
 import pickle
+import sys
 import threading
 from contextlib import ExitStack, closing, suppress
 from contextvars import ContextVar
 from copy import deepcopy
 from tempfile import TemporaryDirectory
 from types import SimpleNamespace
+from unittest.mock import Mock
 from uuid import UUID
 
 import pytest
@@ -453,3 +455,11 @@ def test_further_arguments_and_the_apps_headers_keep_calls_apart(one, other):
 @pytest.mark.parametrize('call', [{ON_LOST_HEADER: 'Fail'}, {BATCH_HEADER: 'model'}, {'args': ()}])
 def test_some_calls_run_alone(call):
     assert key_of(**call) is None
+
+
+def test_a_job_ends_the_time_limit_of_gevent_before_its_calls_are_concluded(monkeypatch):
+    limit = Mock()
+    greenlet = SimpleNamespace(arpeggio_time_limit=limit)
+    monkeypatch.setitem(sys.modules, 'gevent', SimpleNamespace(getcurrent=lambda: greenlet))
+    run_batch(dividing, [1, 1])
+    assert (limit.close.called, greenlet.arpeggio_time_limit) == (True, None)

@@ -18,6 +18,7 @@ from celery import current_app, signals, states
 from celery.app import trace
 from celery.exceptions import SoftTimeLimitExceeded
 
+from ..full_redis.time_limits import end_gevent_limit
 from ..kept_logs.capture import keeps_success
 from ..memory.failed_tasks import free_variables
 from ..memory.halves import Halves
@@ -54,6 +55,7 @@ def run_batch(name: str, _id: str, order: Order) -> None:
         # The signal of a soft limit or a terminate may also arrive between two stages.
         with contextlib.suppress(Interrupted, SoftTimeLimitExceeded):
             BatchJob(current_app.tasks[name], order, journal).run()
+    end_gevent_limit()
 
 
 class BatchJob:

@@ -97,6 +97,12 @@ def apply_with_gevent_limit(
         _set_gevent_limit(None)
 
 
+def end_gevent_limit() -> None:
+    """Celery calls a job's callback within its time limit, which would interrupt the conclusion of a whole batch."""
+    if _gevent_limit() is not None:
+        _set_gevent_limit(None)
+
+
 def _gevent_limit() -> Any:
     gevent = sys.modules.get('gevent')
     return getattr(gevent.getcurrent(), 'arpeggio_time_limit', None) if gevent else None
