@@ -158,14 +158,12 @@ function versionFlags(): string[] {
   ]);
 }
 
+/** The compiler spends much of its time on debug information, which the linker would strip, and on collecting garbage. */
 async function build(path: string, pack: string, flags: readonly string[], cwd = MODULE): Promise<void> {
-  await runCommand(
-    'go',
-    ['build', '-trimpath', '-buildvcs=false', '-ldflags', ['-s -w', ...flags].join(' '), '-o', path, pack],
-    {
-      cwd,
-      env: { CGO_ENABLED: '0' },
-      timeoutMs: 3_600_000,
-    },
-  );
+  const withoutDebugInfo = ['-gcflags=all=-dwarf=false', '-ldflags', ['-s -w', ...flags].join(' ')];
+  await runCommand('go', ['build', '-trimpath', '-buildvcs=false', ...withoutDebugInfo, '-o', path, pack], {
+    cwd,
+    env: { CGO_ENABLED: '0', GOGC: '400', GOMEMLIMIT: '3GiB' },
+    timeoutMs: 3_600_000,
+  });
 }
