@@ -5,6 +5,8 @@
 export type BenchOptions = {
   /** Ids of the rows to measure; empty: all. */
   readonly only: readonly string[];
+  /** Parts of the names of the cases that the row `pipeline` measures; empty: all. */
+  readonly cases: readonly string[];
   /** Measure the figures whose target is a ratio to a peer, in addition to the rows of `only`. */
   readonly isHeadline: boolean;
   /** The scale factor for the workload of every row; 1 is the default size. */

@@ -7,6 +7,7 @@ import { sized } from './size.ts';
 
 export const usage = `npm run bench -- [options]
   --only ROW           measure this row only; may be given more than once
+  --case TEXT          pipeline: only the cases whose name contains this, such as items or listsCelery; may be repeated
   --headline           measure the figures whose target is a ratio to a peer; --only adds whole rows
   --size X             multiply the tasks, objects and pods of every row, up to the product's limits (default 1)
                        below 1, repetitions and waits shrink too; the defaults of the next four options follow it
@@ -17,7 +18,7 @@ export const usage = `npm run bench -- [options]
   --flood N            flood: TaskQueues, with the other objects in proportion (default 400; 4000 is ten times that)
   --schedules N        schedules: CronWorkflows that are due at one moment (default 10000)
   --scale              also the rows that take minutes
-  --no-peer            leave Celery, asynq, BullMQ and taskiq out
+  --no-peer            leave Celery, asynq, BullMQ, taskiq and Ray Data out
   --against COMMIT     also run that commit, in turns with this checkout, and show the ratio to it
   --round-trip MS      delay the traffic of Redis and RabbitMQ by this round trip, for all sides alike
   --rounds N           turns of each side in a comparison; the table shows the median (default 3)
@@ -46,6 +47,7 @@ export function parseOptions(args: readonly string[]): { readonly options: Bench
     isList: values.list === true,
     options: {
       only: values.only ?? [],
+      cases: values.case ?? [],
       isHeadline: values.headline === true,
       size,
       rounds: positive('--rounds', values.rounds ?? '3'),
@@ -84,6 +86,7 @@ function parseFlags(args: readonly string[]) {
       args: [...args],
       options: {
         only: { type: 'string', multiple: true },
+        case: { type: 'string', multiple: true },
         headline: { type: 'boolean' },
         size: { type: 'string' },
         against: { type: 'string' },

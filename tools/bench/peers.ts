@@ -6,6 +6,7 @@ import { installAsynq, startAsynqPeer } from './asynq-peer.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { installBullMq, startBullMqPeer } from './bullmq-peer.ts';
 import { startCeleryPeer } from './celery-peer.ts';
+import { installRay, startRayPeer } from './ray-peer.ts';
 import type { PeerName, Peers } from './row.ts';
 import { installTaskiq, startTaskiqPeer } from './taskiq-peer.ts';
 
@@ -21,6 +22,7 @@ export const peerKinds: { readonly [Name in PeerName]: PeerKind<Peers[Name]> } =
   asynq: { label: 'asynq 0.26.0', install: installAsynq, start: startAsynqPeer },
   BullMQ: { label: 'BullMQ 6.9.14', install: installBullMq, start: startBullMqPeer },
   taskiq: { label: 'taskiq 0.13.0', install: installTaskiq, start: startTaskiqPeer },
+  'Ray Data': { label: 'Ray Data 2.61.0', install: installRay, start: startRayPeer },
 };
 
 /** For each peer that cannot be installed, the reason. */

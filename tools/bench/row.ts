@@ -5,6 +5,7 @@ import type { BenchOptions } from './bench-options.ts';
 import type { Bench } from './bench.ts';
 import type { BullMqPeer } from './bullmq-peer.ts';
 import type { CeleryPeer } from './celery-peer.ts';
+import type { RayPeer } from './ray-peer.ts';
 import type { MeasureRounds, Values } from './rounds.ts';
 import type { TaskiqPeer } from './taskiq-peer.ts';
 
@@ -16,11 +17,12 @@ export type Peers = {
   readonly asynq: AsynqPeer;
   readonly BullMQ: BullMqPeer;
   readonly taskiq: TaskiqPeer;
+  readonly 'Ray Data': RayPeer;
 };
 
 export type PeerName = keyof Peers;
 
-export const peerNames: readonly PeerName[] = ['Celery', 'asynq', 'BullMQ', 'taskiq'];
+export const peerNames: readonly PeerName[] = ['Celery', 'asynq', 'BullMQ', 'taskiq', 'Ray Data'];
 
 /** One measured quantity, and one line of the results table. */
 export type Figure = {

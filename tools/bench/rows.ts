@@ -33,6 +33,7 @@ import { mapFeedRow } from './rows/map-feed.ts';
 import { mapRow } from './rows/map.ts';
 import { memoryRow } from './rows/memory.ts';
 import { networkPoolRow, networkTypeScriptRow } from './rows/network.ts';
+import { pipelineRow } from './rows/pipeline.ts';
 import { projectRow } from './rows/project.ts';
 import { queuesRow } from './rows/queues.ts';
 import { redisMemoryRow } from './rows/redis-memory.ts';
@@ -109,6 +110,7 @@ export const rows: readonly Row[] = [
   growthRow,
   listsRow,
   mapFeedRow,
+  pipelineRow,
   leaderRow,
   memoryRow,
   behindRow,

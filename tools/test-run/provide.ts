@@ -17,6 +17,7 @@ const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   "NVIDIA's device plugin": async () => (await gpus()).nvidiaDevicePlugin(),
   asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),
   taskiq: async () => (await import('../bench/taskiq-peer.ts')).installTaskiq(),
+  Ray: async () => (await import('../bench/ray-peer.ts')).installRay(),
   'the newest Celery': async () => (await celery()).celeryPython({}),
   'the peers of our cron': async () => {
     await pythonWith((await celery()).cronLibraries);

@@ -30,6 +30,7 @@ const LISTS = [
     { name: 'all releases of Celery', neededBy: ['integration'] },
     { name: 'BullMQ', neededBy: ['integration'], isForFullRun: true },
     { name: 'taskiq', neededBy: ['integration'], isForFullRun: true },
+    { name: 'Ray', neededBy: ['integration'], isForFullRun: true },
     { name: 'VitePress', neededBy: ['integration'], isForFullRun: true },
     { name: 'Flower', neededBy: ['integration'] },
     { name: 'Helm 3', neededBy: ['integration'], isForFullRun: true },

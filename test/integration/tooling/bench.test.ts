@@ -69,7 +69,7 @@ it('the benchmark command fails if its scenarios cannot finish, and its table st
   expect(stdout).toMatch(/^FAILED: row throughput: .*ENOENT/m);
 
   const { figures, failures } = reportIn('failed.json');
-  expect(failures).toHaveLength(12);
+  expect(failures).toHaveLength(13);
   expect(figures.map(({ row, key, ratioTarget }) => `${row}.${key} ${ratioTarget?.times ?? 0}`)).toEqual([
     ...['fan-out.sent10000 1.5', 'fan-out.map10000 4'],
     ...['throughput.worker 1.5', 'throughput.threads 2', 'throughput.operator 1.2'],
@@ -81,6 +81,7 @@ it('the benchmark command fails if its scenarios cannot finish, and its table st
     ...['batched-calls.labelWithSentry 1', 'batching.rate 1'],
     ...['small-canvases.all 1.3', 'small-chains.all 1.2', 'small-chains.failing 1'],
     ...['redis-memory.chain 0.8', 'redis-memory.map 0.8'],
-    ...['many.all5000 0.4', 'behind.objectless 0.8', 'behind.defaults 0.8', 'behind.withoutPool 0.8'],
+    ...['many.all5000 0.4', 'pipeline.itemsTypeScript 1', 'pipeline.itemsCelery 1'],
+    ...['behind.objectless 0.8', 'behind.defaults 0.8', 'behind.withoutPool 0.8'],
   ]);
 });
