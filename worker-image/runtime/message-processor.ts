@@ -18,6 +18,7 @@ import { messagePriority } from '#io/brokers/message-text.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import { AttemptEventReporter } from './reporting/attempt-events.ts';
 import { settleUnreadable } from './intake/unreadable-message.ts';
+import type { Overlap } from './batching/overlap.ts';
 import { RunningBatch } from './batching/running-batch.ts';
 import type { RunsBatch } from './runners/call-runner.ts';
 import { requeue } from './intake/requeue-unstarted.ts';
@@ -65,8 +66,7 @@ export interface MessageProcessorOptions {
   /** Called after each message that was released, and when `freeing` or the capacity of `ejection` may have changed. */
   readonly onRelease: () => void;
   readonly skipped: SkippedCalls;
-  /** See `Overlap.storing`. */
-  readonly storing: Set<string>;
+  readonly overlap: Overlap;
 }
 
 export class MessageProcessor {
@@ -116,7 +116,7 @@ export class MessageProcessor {
 
   /** The number of slots in use. A batch of single calls takes one. */
   get busy(): number {
-    return this.#busy - this.#options.storing.size;
+    return this.#busy - this.#options.overlap.storing.size;
   }
 
   /** True beside a suspect or in an ejected pod, where the end of a task changes the capacity. */
@@ -126,7 +126,9 @@ export class MessageProcessor {
 
   /** Undefined if a settlement need not free one slot. */
   get freeing(): FreeingSlots | undefined {
-    return this.isLimited || this.#runningBatches + this.#options.storing.size > 0 ? undefined : this.#settler.freeing;
+    return this.isLimited || this.#runningBatches + this.#options.overlap.storing.size > 0
+      ? undefined
+      : this.#settler.freeing;
   }
 
   /** How many tasks may run at once because of suspects; `Infinity` when there are none. */
@@ -144,11 +146,11 @@ export class MessageProcessor {
     void this.#occupySlot(delivery, work, meter);
   }
 
-  /** Runs calls in one slot, which is free again when all of them are released. */
+  /** Runs calls in one slot, which is free again when all of them are released, or when `Overlap` allows it. */
   async handleBatch({ calls, limit, reducedTo, onEnd }: DueBatch, message: TaskMessage): Promise<void> {
-    const { ports, runs } = this.#options;
+    const { ports, runs, overlap, onRelease } = this.#options;
     const beganMs = ports.nowMs();
-    const queue = calls[0]?.delivery.queue ?? '';
+    const { queue = '', tag = '' } = calls[0]?.delivery ?? {};
     const batch = new RunningBatch({
       message,
       ports,
@@ -167,8 +169,16 @@ export class MessageProcessor {
       await this.#run(delivery, each, beganMs, joins).catch((error: unknown) => this.#logUnhandled(delivery, error));
       this.#release(delivery);
     });
+    // The next batch of an inline task could keep this thread from storing the results.
+    const mayOverlap = batch.hasSucceeded && ports.tasks.get(message.task)?.inline !== true;
+    if (overlap.returnedCalls(calls, message.task, mayOverlap ? ports.nowMs() - beganMs : Infinity))
+      overlap.storing.add(tag);
+    else await batch.handled;
     onEnd(ports.nowMs() - beganMs, batch.tooLargeSize);
     runs.tally.work.endedBatch(calls.length, beganMs, ports.nowMs());
+    if (overlap.storing.has(tag)) onRelease();
+    await batch.handled;
+    overlap.storing.delete(tag);
     this.#runningBatches -= 1;
     this.#freeSlot();
   }
@@ -214,7 +224,7 @@ export class MessageProcessor {
     } catch (error) {
       this.#logUnhandled(delivery, error);
     }
-    if (!this.#options.storing.delete(delivery.tag)) meter?.ended(ports.nowMs());
+    if (!this.#options.overlap.storing.delete(delivery.tag)) meter?.ended(ports.nowMs());
     this.#release(delivery);
     this.#freeSlot();
   }

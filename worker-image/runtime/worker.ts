@@ -101,7 +101,7 @@ export class TaskWorker implements ControlledWorker {
       isRevoked,
       onRelease: () => this.#onRelease(),
       skipped: this.#skipped,
-      storing: this.#overlap.storing,
+      overlap: this.#overlap,
     });
     ports.consumer.screenWith?.(({ id, task }) => ports.tasks.has(task) && !isRevoked(id));
     const { schedule } = ports.consumer;
@@ -296,20 +296,21 @@ export class TaskWorker implements ControlledWorker {
     else if (consumer.isDrained === true && this.busy < this.#capacity) await consumer.awaitWork(this.#stop.signal);
   }
 
-  /** Gets only a message that waits now, which an idle worker would have taken. */
+  /** Gets only a batch that waits now, which an idle worker would have taken. A part of one would not grow here. */
   async #claimAhead(): Promise<void> {
     this.#overlap.wantsNext = false;
-    if (this.delayed.dueCount > 0 || !this.batches.isEmpty) return;
-    const claimed = await this.#ports.consumer.claim(1, this.busy + this.#overlap.storing.size, true);
-    if (this.#stop.signal.aborted) await requeue(claimed, this.#ports);
-    else if (claimed.length > 0) await this.#dispatch(claimed, (...each) => this.#startAhead(...each));
+    const size = this.batches.claimSizeFor(1);
+    if (this.delayed.dueCount > 0 || !this.batches.isEmpty || size > MAX_CLAIM_SIZE) return;
+    const claimed = await this.#ports.consumer.claim(size, this.busy + this.#overlap.storing.size, true);
+    if (this.#stop.signal.aborted || claimed.length < size) await requeue(claimed, this.#ports);
+    else await this.#dispatch(claimed, (...each) => this.#startAhead(...each));
     this.#startBatches();
   }
 
   /** Like `#start`, but a map's batch may wait briefly for its slot. */
   #startAhead(delivery: Delivery, decision: ReadyMessage): boolean {
-    if (decision.todo !== 'Run' || this.busy < this.#capacity) return this.#start(delivery, decision);
-    if (!this.#overlap.allows(delivery, decision.message)) return false;
+    if (this.#start(delivery, decision, this.batches.dueCount)) return true;
+    if (decision.todo !== 'Run' || !this.#overlap.allows(delivery, decision.message)) return false;
     const { tag } = delivery;
     this.delayed.holdDue({ id: decision.message.id, delivery, dueMs: this.#ports.nowMs() });
     this.runs.fetchAhead(delivery, decision.message);
@@ -343,6 +344,7 @@ export class TaskWorker implements ControlledWorker {
     const stale = batch.calls.filter((call) => this.#isStale(call));
     const calls = batch.calls.filter((call) => !stale.includes(call));
     if (calls[0] !== undefined) void this.#processor.handleBatch({ ...batch, calls }, calls[0].message);
+    this.#overlap.beganCalls(batch);
     for (const { delivery } of stale) this.#route(delivery);
   }
 

@@ -4,6 +4,7 @@ import { systemClock } from '#io/system-clock.ts';
 import type { WorkerPorts } from '#worker/runtime/worker-ports.ts';
 import { VirtualClock } from '#cli/testing/virtual-clock.ts';
 import { task, type TaskOptions } from '#worker/tasks/task-api.ts';
+import { settle } from '../../support/fixtures/manual-clock.ts';
 import { headersOf, json, nothing, open, range } from './batching-worker.ts';
 
 describe('a TypeScript worker with a task that has `batchSize`', () => {
@@ -126,6 +127,48 @@ describe('a TypeScript worker with a task that has `batchSize`', () => {
     await send([0, 1], of);
     expect(await ends([0, 1])).toEqual([0, 1]);
     expect(runs).toEqual(isShared ? [[0, 1]] : [[0], [1]]);
+  });
+});
+
+describe('while a full and quick batch of single calls runs, a worker with one slot', () => {
+  /** The second batch runs until the test ends it. */
+  async function openAtSecondBatch(count: number, { isUnlimited = true, inline = false } = {}) {
+    const gate = Promise.withResolvers<undefined>();
+    const body = (items: number[]) => (items[0] === 4 ? gate.promise.then(() => items) : items);
+    const opened = open({ batchSize: 4, inline }, body, { after: () => nothing });
+    Object.assign(opened.consumer, { isUnlimited });
+    await opened.send(range(count));
+    opened.worker.start();
+    await expect.poll(() => opened.runs.length).toBe(2);
+    return { ...opened, endBatch: () => gate.resolve(undefined) };
+  }
+
+  test.each([
+    { what: 'claims the next batch, and no more', count: 16, left: 4 },
+    { what: 'leaves a part of a batch in its queue, where it can grow', count: 11, left: 3 },
+    { what: 'claims nothing from a queue with limits', count: 16, left: 8, isUnlimited: false },
+    { what: 'claims nothing for an inline task', count: 16, left: 8, inline: true },
+  ])('$what', async ({ count, left, ...options }) => {
+    const { broker, endBatch, ends } = await openAtSecondBatch(count, options);
+    await settle();
+    expect(broker.count('q')).toBe(left);
+    endBatch();
+    expect(await ends(range(count))).toEqual(range(count));
+  });
+
+  test('stores the results of one earlier batch, and drains only when they are stored', async () => {
+    const { consumer, worker, runs, read, endBatch } = await openAtSecondBatch(16);
+    await expect.poll(() => read([3])).toEqual([3]);
+    const stored = Promise.withResolvers<undefined>();
+    const store = consumer.settle.bind(consumer);
+    consumer.settle = (batch) => stored.promise.then(() => store(batch));
+    endBatch();
+    await settle();
+    expect([runs.length, await read([4])]).toEqual([3, [undefined]]);
+    const drained = worker.drain(60_000).then(() => read(range(12)));
+    await settle();
+    stored.resolve(undefined);
+    expect(await drained).toEqual(range(12));
   });
 });
 

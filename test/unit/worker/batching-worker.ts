@@ -35,9 +35,10 @@ export function open(
   });
   const registry = registryOf([{ name: 'tasks', exports: { model, plain: (item: number) => item } }]);
   const inline = new InlineRunner(registry);
+  const consumer = new MemoryConsumer({ broker, results, queues: ['q'], podUid: 'pod' });
   const worker = new TaskWorker(
     {
-      consumer: new MemoryConsumer({ broker, results, queues: ['q'], podUid: 'pod' }),
+      consumer,
       results,
       threads: inline,
       inline,
@@ -76,5 +77,5 @@ export function open(
     await expect.poll(async () => (await read(items)).includes(undefined), { interval: 5 }).toBe(false);
     return read(items);
   };
-  return { broker, worker, runs, sizes, send, read, ends };
+  return { broker, consumer, worker, runs, sizes, send, read, ends };
 }

@@ -1,5 +1,5 @@
-// Keeps a slot busy with the batches of a map. While a function runs, the worker's main thread fetches the large values
-// of the next batch, and stores the result of the previous one. That batch is acknowledged only afterwards.
+// Keeps a slot busy with batches, of a map or of single calls. While a function runs, the worker's main thread fetches
+// the next batch, and stores the result of the previous one. That batch is acknowledged only afterwards.
 import { decodeString } from '#core/celery/signature.ts';
 import { batchHeader, maxDeathsHeader, onLostHeader, type TaskMessage } from '#core/celery/task-message.ts';
 import { decodeBinaryValue, isBinaryValue } from '#core/celery/values/binary-value.ts';
@@ -11,6 +11,7 @@ import { decodeValue } from '../../tasks/values/typed-value.ts';
 import { ValueReader } from '../../tasks/values/value-reader.ts';
 import type { RequestValues, ValueRequest, ValueResponse } from '../../tasks/values/value-request.ts';
 import type { TaskExecution } from '../task-execution.ts';
+import type { DueBatch } from './waiting-batches.ts';
 
 /** A message that has waited this long for a slot returns to its queue. A batch is short if the one before took less. */
 export const HOLD_MS = 1_000;
@@ -28,7 +29,7 @@ interface OverlapOptions {
 export class Overlap {
   /** The tags of the batches that have left their slots, until they are acknowledged. */
   readonly storing = new Set<string>();
-  /** Set when a short batch begins. The worker then asks once for one more message. */
+  /** Set when a short batch begins. The worker then asks once for one more batch. */
   wantsNext = false;
   readonly #options: OverlapOptions;
   readonly #shortTasks = new Set<string>();
@@ -46,6 +47,20 @@ export class Overlap {
 
   began(delivery: Delivery, message: TaskMessage): void {
     this.wantsNext = this.#shortTasks.has(message.task) && this.allows(delivery, message);
+  }
+
+  /** Only a full batch of single calls suggests that more of them wait. */
+  beganCalls({ calls, limit, reducedTo = limit }: DueBatch): void {
+    const task = calls[0]?.message.task ?? '';
+    this.wantsNext = calls.length >= reducedTo && this.#shortTasks.has(task) && !this.#options.isLimited();
+  }
+
+  /** Returns whether a batch of single calls leaves its slot now. `tookMs` is infinite unless all have succeeded. */
+  returnedCalls(calls: DueBatch['calls'], task: string, tookMs: number): boolean {
+    const isShort = tookMs < HOLD_MS && !calls.some(({ message }) => message.headers.has(maxDeathsHeader));
+    if (isShort) this.#shortTasks.add(task);
+    else this.#shortTasks.delete(task);
+    return isShort && this.storing.size < this.#options.slots && !this.#options.isLimited();
   }
 
   returned(delivery: Delivery, { message, startedMs }: TaskExecution, outcome: Outcome): void {

@@ -46,6 +46,11 @@ interface RunningBatchOptions {
 export class RunningBatch {
   /** The size of a run that exceeded a time limit. Undefined unless the calls that then ran alone have all succeeded. */
   tooLargeSize: number | undefined;
+  /** Whether the first run has given every call a success. */
+  hasSucceeded = false;
+  /** Resolves when all calls are acknowledged. */
+  handled: Promise<unknown> | undefined;
+  #size = 0;
   readonly #options: RunningBatchOptions;
   /** The calls that neither run nor have an outcome. */
   readonly #waiting = new Set<Member>();
@@ -55,7 +60,7 @@ export class RunningBatch {
     this.#options = options;
   }
 
-  /** `handle` takes one call from its start to its acknowledgement, and never rejects. */
+  /** Resolves after the last run. `handle` takes one call from its start to its acknowledgement, and never rejects. */
   async run<Call>(calls: readonly Call[], handle: (call: Call, batch: RunsBatch) => Promise<void>): Promise<void> {
     const handled = new Map<Member | undefined, Promise<void>>();
     const all = calls.map((each) => {
@@ -66,6 +71,8 @@ export class RunningBatch {
       handled.set(member, done);
       return done;
     });
+    this.handled = Promise.all(all);
+    this.#size = calls.length;
     const splitter = new Splitter([...this.#waiting]);
     for (const part of splitter) {
       if (!this.#options.mayContinue()) this.#requeueWaiting();
@@ -77,7 +84,6 @@ export class RunningBatch {
       if (this.#waiting.size > 0) this.#options.onRerun();
     }
     this.#cancelRequeue?.();
-    await Promise.all(all);
   }
 
   #wait(member: Member): void {
@@ -105,6 +111,7 @@ export class RunningBatch {
     const { reportToThrottle } = this.#options;
     const success = entries.find(({ kind }) => kind === 'Succeeded');
     const accepted = part.filter((_member, at) => entries[at]?.kind === 'Succeeded').map(({ call }) => call);
+    this.hasSucceeded = accepted.length === this.#size;
     if (success !== undefined) void reportToThrottle({ calls: accepted, beganMs }, success);
     for (const [at, entry] of entries.entries()) {
       const { call, end } = part[at] ?? part[0];
