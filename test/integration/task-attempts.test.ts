@@ -11,7 +11,7 @@ import { labelsOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import { AttemptEventReader } from '#io/attempts/attempt-event-reader.ts';
 import type { RunningDataApi } from '#data-api/data-api.ts';
 import type { RunningOperator } from '#operator/operator.ts';
-import { seedAttempts, slowerTask } from '../../tools/bench/seed-attempts.ts';
+import { seedAttempts, slowerTask } from '../support/seed-attempts.ts';
 import { withBroker } from '../support/connection.ts';
 import type { BoundProcess } from '../support/processes/bound-process.ts';
 import { canLimitMemory, createMemoryLimit } from '../support/processes/memory-limit.ts';

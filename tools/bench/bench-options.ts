@@ -19,10 +19,6 @@ export type BenchOptions = {
    * The number of members in Celery's largest group and chord. Arpeggio's have 10,000, except in the row `celery-pool`.
    */
   readonly celeryMembers: number;
-  /** The number of TaskQueues in the row `flood`. The numbers of its other objects are in proportion. */
-  readonly floodQueues: number;
-  /** The number of CronWorkflows in the row `schedules`. */
-  readonly schedules: number;
   /** Measure the rows that take minutes as well. */
   readonly withHeavy: boolean;
   /** Measure the peers as well. */

@@ -25,44 +25,10 @@ export const late = task({ inline: true }, (dueMs, _tenant) => Date.now() - dueM
 /** Returns when it ended. */
 export const pause = task({ inline: true }, (ms, _tenant) => sleep(ms).then(Date.now));
 
-/** Returns the time that it gets, and when it began. */
-export const begun = task({ inline: true }, (dueMs) => [dueMs, Date.now()]);
-
-/** Returns the 99th percentile of the delays. */
-export const late99 = task({ inline: true }, (list) => list.sort((a, b) => a - b)[Math.ceil(list.length * 0.99) - 1]);
-
-/** Adds the times of its own beginning and end to the list that it gets. */
-export const stamp = task({ inline: true }, (stamps = []) => {
-  const began = now();
-  return [...stamps, [began, now()]];
-});
-
 /** Returns when the first task of its chain began, and when it ends itself. */
 export const span = task({ inline: true }, ([began] = [now()]) => [began, now()]);
 
 export const span_in_thread = ([began] = [now()]) => [began, now()];
-
-/** Parts differ, because the store keeps equal ones once. */
-export const text_part = (nth, bytes) => String(nth).padEnd(bytes, 'x');
-
-export const binary_part = (nth, bytes) => new Float32Array(bytes / 4).fill(nth);
-
-export async function weigh(parts, bytes) {
-  let sum = 0;
-  for await (const part of parts) sum += part.byteLength ?? part.length;
-  if (sum !== bytes) throw new Error(`the parts have ${sum} bytes, and not ${bytes}`);
-}
-
-/** The items and the results of a sweep. */
-export const grid = task({ inline: true }, (size) =>
-  Array.from({ length: size }, (_, at) => ({ rate: 1 / (at + 1), depth: at % 12, model: 'forest' })),
-);
-
-export const fit = task({ inline: true }, ({ rate, depth }) => ({
-  loss: rate,
-  epochs: depth,
-  accuracy: Math.sin(rate),
-}));
 
 /** The tasks of the row `map-feed`, as in `celery/map_feed_app.py`. Threads share no variables, so a file has the times. */
 const startsFile = join(tmpdir(), `arpeggio-bench-starts-${process.pid}`);

@@ -15,9 +15,8 @@ import { bundlePrograms, startWorkerProcess } from './programs.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { WorkflowClient } from './workflow-client.ts';
 
-/** The queues' names in Redis. The worker serves the first. The benchmark itself consumes the second. */
+/** The name in Redis of the queue that the worker serves. */
 export const benchQueue = 'bench';
-export const probeQueue = 'bench-probe';
 
 /** Arpeggio as it runs in production: API server, Redis, operator and worker are separate processes. */
 export type Bench = {
@@ -68,7 +67,6 @@ async function start(options: BenchOptions, redisUrl: string, undo: Undo[], stop
   undo.push(() => redis.disconnect());
   const namespace = await openTestNamespace(cluster.api, 'bench', plainConnection(redisUrl));
   await namespace.create('TaskQueue', 'default', { queueName: benchQueue });
-  await namespace.create('TaskQueue', 'probe', { queueName: probeQueue });
   await namespace.create('WorkerPool', 'bench', { queues: ['default'], replicas: 0, concurrency: options.concurrency });
   progress('starting the operator and a worker');
   const operators = await OperatorReplicas.open(chart, options);

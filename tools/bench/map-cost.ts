@@ -1,5 +1,4 @@
-// Measures the time, the operator's CPU time, and the memory of operator and Redis that one large map needs. Shared by
-// the benchmark rows about maps.
+// Measures the time, the operator's CPU time, and the memory of operator and Redis that one large map needs.
 import type { Redis } from 'ioredis';
 import type { Bench } from './bench.ts';
 import { mapOf } from './canvases.ts';

@@ -1,15 +1,13 @@
-// Manages the benchmark's operator processes, so that a row can kill the leader and measure a failover or a restart.
+// Manages the benchmark's operator processes, so that a row can restart the leader.
 import { once } from 'node:events';
 import type { BoundProcess } from '../../test/support/processes/bound-process.ts';
 import type { InstalledChart } from '../../test/support/kubernetes/chart.ts';
 import type { BenchOptions } from './bench-options.ts';
 import { startOperatorProcess } from './programs.ts';
 
-/** The operator that leads, and a second one on standby where a row needs it. */
 export class OperatorReplicas {
   readonly #start: (changes?: Partial<BenchOptions>) => Promise<BoundProcess>;
   #leader: BoundProcess;
-  #standby: BoundProcess | undefined;
 
   private constructor(leader: BoundProcess, start: (changes?: Partial<BenchOptions>) => Promise<BoundProcess>) {
     this.#leader = leader;
@@ -30,20 +28,12 @@ export class OperatorReplicas {
     return this.#leader.pid;
   }
 
-  /** Starts a second operator. Resolves when it has read the cluster's objects and waits for the Lease. */
-  async startStandby(): Promise<void> {
-    this.#standby ??= await this.#start();
-  }
-
-  /** Signals the leader, and resolves when its process has exited. The standby, if there is one, becomes the leader. */
-  async stopLeader(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
+  /** Resolves when the leader's process has exited. */
+  async stopLeader(): Promise<void> {
     const { child } = this.#leader;
     const exited = once(child, 'exit');
-    child.kill(signal);
+    child.kill('SIGTERM');
     await exited;
-    if (this.#standby === undefined) return;
-    this.#leader = this.#standby;
-    this.#standby = undefined;
   }
 
   /** Starts a new leader after `stopLeader`. Resolves when it has read the cluster's objects. */
@@ -52,7 +42,6 @@ export class OperatorReplicas {
   }
 
   async stop(): Promise<void> {
-    await this.#standby?.stop();
     await this.#leader.stop();
   }
 }

@@ -15,8 +15,6 @@ export const usage = `npm run bench -- [options]
                        redis, rabbitmq, celery-pool: members of the chord on both sides, at most 1000, and fewer plain tasks
                        small-canvases: three times as many chains
   --full               the same as --celery-chord 10000, which takes minutes
-  --flood N            flood: TaskQueues, with the other objects in proportion (default 400; 4000 is ten times that)
-  --schedules N        schedules: CronWorkflows that are due at one moment (default 10000)
   --scale              also the rows that take minutes
   --no-peer            leave Celery, asynq, BullMQ, taskiq and Ray Data out
   --against COMMIT     also run that commit, in turns with this checkout, and show the ratio to it
@@ -41,8 +39,6 @@ export class UsageError extends Error {
 export function parseOptions(args: readonly string[]): { readonly options: BenchOptions; readonly isList: boolean } {
   const { values } = parseFlags(args);
   const size = aboveZero('--size', values.size) ?? 1;
-  const amount = (name: 'celery-chord' | 'flood' | 'schedules', defaultAmount: number): number =>
-    positive(`--${name}`, values[name] ?? String(sized({ size }, defaultAmount)));
   return {
     isList: values.list === true,
     options: {
@@ -52,9 +48,10 @@ export function parseOptions(args: readonly string[]): { readonly options: Bench
       size,
       rounds: positive('--rounds', values.rounds ?? '3'),
       deadline: aboveZero('--deadline', values.deadline),
-      celeryMembers: values.full === true ? sized({ size }, 10_000) : amount('celery-chord', 1000),
-      floodQueues: amount('flood', 400),
-      schedules: amount('schedules', 10_000),
+      celeryMembers:
+        values.full === true
+          ? sized({ size }, 10_000)
+          : positive('--celery-chord', values['celery-chord'] ?? String(sized({ size }, 1000))),
       withHeavy: values.scale === true,
       withPeer: values['no-peer'] !== true,
       concurrency: positive('--concurrency', values.concurrency ?? '64'),
@@ -95,8 +92,6 @@ function parseFlags(args: readonly string[]) {
         deadline: { type: 'string' },
         'celery-chord': { type: 'string' },
         full: { type: 'boolean' },
-        flood: { type: 'string' },
-        schedules: { type: 'string' },
         scale: { type: 'boolean' },
         'no-peer': { type: 'boolean' },
         concurrency: { type: 'string' },

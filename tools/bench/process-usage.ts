@@ -27,12 +27,6 @@ export function cpuSeconds(pid: number): number {
   return (Number(fields[11]) + Number(fields[12])) / TICKS_PER_SECOND;
 }
 
-/** The resident memory of a process and of those that its main thread has started. Shared pages count for each. */
-export function treeResidentMb(pid: number): number {
-  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'latin1').split(' ').filter(Boolean);
-  return children.reduce((sum, child) => sum + treeResidentMb(Number(child)), residentMb(pid));
-}
-
 /** The resident memory of a process, and the pages that its children do not share with it. */
 export function treeUniqueMb(pid: number): number {
   const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'latin1').split(' ').filter(Boolean);

@@ -1,5 +1,5 @@
 // Sets up a namespace whose connection stores large values in an S3 server, with a TypeScript and a Celery worker, for
-// the benchmark rows `lists` and `map-feed`.
+// the benchmark rows with large values.
 import { Redis } from 'ioredis';
 import { plainConnection } from '../../test/support/connection.ts';
 import { startLaunched, type LaunchOptions } from '../../test/support/launched-celery.ts';

@@ -1,5 +1,5 @@
-// Creates made-up Workflows, a queue and a pool with plausible statuses, so that the dashboard can be developed, tested
-// and benchmarked without an operator.
+// Creates made-up Workflows, a queue and a pool with plausible statuses, so that the dashboard can be developed and
+// tested without an operator.
 import type { TaskQueueStatus } from '#core/resources/task-queue/task-queue.ts';
 import type { WorkerPoolStatus } from '#core/resources/worker-pool/worker-pool.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { TrendStore } from '#io/trends/trend-store.ts';
-import { seedAttempts, slowerTask } from '../../../tools/bench/seed-attempts.ts';
+import { seedAttempts, slowerTask } from '../../support/seed-attempts.ts';
 import { whatGotSlower, whatRunsNow, whyDidItFail } from '../../support/dashboard/flower-questions.ts';
 import { brokerKeysOf, resultsOf } from '../../support/redis/clients.ts';
 import { redisClient } from '../../support/runs/run-stores.ts';

@@ -2,12 +2,9 @@
 import contextlib
 import json
 import logging
-import math
 import os
 import sys
 import time
-from collections.abc import Iterable
-from datetime import datetime, timezone
 
 from celery import Celery, chain, chord, exceptions, group
 from celery.result import ResultBase
@@ -46,17 +43,6 @@ def pause(seconds: float) -> None:
     time.sleep(seconds)
 
 
-@app.task(name="late")
-def late(due_ms):
-    return time.time() * 1000 - due_ms
-
-
-@app.task(name="stamp")
-def stamp(stamps=None):
-    began = now()
-    return [*(stamps or []), [began, now()]]
-
-
 @app.task(name="span")
 def span(before: "list[float] | None" = None) -> "list[float]":
     return [before[0] if before else now(), now()]
@@ -65,18 +51,6 @@ def span(before: "list[float] | None" = None) -> "list[float]":
 @app.task(name="text_part")
 def text_part(nth: int, size: int) -> str:
     return str(nth).ljust(size, "x")
-
-
-@app.task(name="binary_part")
-def binary_part(nth: int, size: int) -> bytes:
-    return nth.to_bytes(4, "little") * (size // 4)
-
-
-@app.task(name="weigh")
-def weigh(parts: "Iterable[str | bytes]", size: int) -> None:
-    found = sum(map(len, parts))
-    if found != size:
-        raise ValueError(f"the parts have {found} bytes, and not {size}")
 
 
 def got(result: ResultBase, again_after: float = 10) -> object:
@@ -94,15 +68,6 @@ def chains(times, length):
         got(result)
         ids.append(result.id)
     return {"ids": ids}
-
-
-def stamped(times, length):
-    """Milliseconds from each task's end to the next one's beginning."""
-    gaps = []
-    for _ in range(times):
-        stamps = got(chain(*[stamp.s() for _ in range(length)]).apply_async())
-        gaps.extend(after[0] - before[1] for before, after in zip(stamps, stamps[1:]))
-    return {"gaps": gaps}
 
 
 def spans(times, length):
@@ -157,17 +122,6 @@ def behind(waiting: int) -> "dict[str, float]":
     return uploads(1, 3, look_every=0.002)
 
 
-def samples() -> "dict[str, str]":
-    """The messages of two chains of three, as they would stand in Redis. Nothing is sent."""
-    from unittest import mock
-
-    with mock.patch("kombu.transport.redis.Channel._put") as put:
-        for countdown in (None, 86_400):
-            chain(noop.s(), noop.s(), noop.s()).apply_async(countdown=countdown)
-    first, second = (json.dumps(call.args[1]) for call in put.call_args_list)
-    return {"now": first, "tomorrow": second}
-
-
 def mapped(members: int, size: int) -> ResultBase:
     return chord((text_part.s(nth, size) for nth in range(members)), count.s()).apply_async()
 
@@ -218,20 +172,6 @@ def steady(seconds: int) -> "dict[str, int]":
     return {"sent": sent, "wrong": wrong + len(waiting)}
 
 
-def countdowns(tasks, seconds):
-    for _ in range(tasks):
-        noop.apply_async(countdown=seconds)
-    return {}
-
-
-def lateness(tasks, between_ms, after_ms):
-    first = time.time() * 1000 + after_ms
-    due = [first + index * between_ms for index in range(tasks)]
-    results = [late.apply_async([at], eta=datetime.fromtimestamp(at / 1000, timezone.utc)) for at in due]
-    found = sorted(got(result) for result in results)
-    return {"late99": found[math.ceil(len(found) * 0.99) - 1]}
-
-
 def publish(messages, *_):
     noop.apply_async(queue="bench-nobody")
     began = now()
@@ -245,8 +185,8 @@ def publish(messages, *_):
 
 if __name__ == "__main__":
     what, *numbers = sys.argv[1:]
-    known = {f.__name__: f for f in (chains, stamped, spans, groups, chords, many, countdowns, lateness, publish)}
-    known.update(uploads=uploads, behind=behind, samples=samples)
+    known = {f.__name__: f for f in (chains, spans, groups, chords, many, publish)}
+    known.update(uploads=uploads, behind=behind)
     known.update(maps=maps, plain=plain, unserved=unserved, steady=steady)
     if os.environ.get("BENCH_CANVAS_QUEUE"):
         import arpeggio_celery

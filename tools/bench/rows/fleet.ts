@@ -2,6 +2,8 @@
 // all pods, through a rollout and a restart of both programs, and back to zero.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { operatorNamespace } from '../../../test/support/kubernetes/chart.ts';
+import type { ApiCluster } from '../../cluster/api-level.ts';
+import { tokenIn } from '../../cluster/service-account.ts';
 import { apiWrites } from '../api-writes.ts';
 import type { BenchOptions } from '../bench-options.ts';
 import type { Bench } from '../bench.ts';
@@ -15,7 +17,6 @@ import type { Figure, Row, Values } from '../row.ts';
 import { formatCount, sized, waitMs } from '../size.ts';
 import { longestCommandMs } from '../slow-log.ts';
 import { slowestChain } from '../slowest-chain.ts';
-import { viewerToken } from './dashboard.ts';
 
 const CHAIN_INTERVAL_MS = 1_000;
 const OBSERVE_MS = 10_000;
@@ -92,7 +93,7 @@ async function measureAllSizes(bench: Bench): Promise<Values> {
     values[`${key}AddedLarge`] = added('Small', 'Large');
   }
   // Later rows get an operator without a limit.
-  await bench.operators.stopLeader('SIGTERM');
+  await bench.operators.stopLeader();
   await bench.operators.startLeader();
   return values;
 }
@@ -139,10 +140,26 @@ async function measure(bench: Bench, cycle: FleetCycle, namespace: string, pods:
 
 /** Resolves to the seconds from starting the new operator until it has run a chain. */
 async function restartOperator({ operators, feed }: Bench): Promise<number> {
-  await operators.stopLeader('SIGTERM');
+  await operators.stopLeader();
   const startedMs = performance.now();
   const [{ atMs }] = await Promise.all([feed.runNext('restart', chainOf(3)), operators.startLeader(withLimits)]);
   return (atMs - startedMs) / 1_000;
+}
+
+/** Creates a ServiceAccount that may view the namespace, and returns its token. */
+async function viewerToken(cluster: ApiCluster, namespace: string): Promise<string> {
+  const rbac = 'rbac.authorization.k8s.io';
+  const name = 'viewer';
+  const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name } };
+  await cluster.api.expect('POST', `/api/v1/namespaces/${namespace}/serviceaccounts`, account);
+  await cluster.api.expect('POST', `/apis/${rbac}/v1/namespaces/${namespace}/rolebindings`, {
+    apiVersion: `${rbac}/v1`,
+    kind: 'RoleBinding',
+    metadata: { name },
+    roleRef: { apiGroup: rbac, kind: 'ClusterRole', name: 'view' },
+    subjects: [{ kind: 'ServiceAccount', name, namespace }],
+  });
+  return tokenIn(await cluster.asServiceAccount(namespace, name));
 }
 
 /** Starts the dashboard's server, and opens a page that follows the workers until the server stops. */

@@ -49,7 +49,7 @@ export const liveRow: Row = {
     );
     await untilSteady(bench, STEADY_WINDOW_MS);
     const rss = residentMb(bench.operatorPid);
-    await operators.stopLeader('SIGTERM');
+    await operators.stopLeader();
     const startedMs = performance.now();
     await operators.startLeader();
     await feed.run('live-after', { task: 'noop' }, rowTimeoutMs(options));

@@ -64,7 +64,7 @@ async function measure(bench: Bench, file: string): Promise<Values> {
   await restart(bench, file);
   const fewRestarted = await heapAtRest(bench, file);
   await forEachConcurrently(first, remove, 2);
-  await operators.stopLeader('SIGTERM');
+  await operators.stopLeader();
   await operators.startLeader();
   const restartEach = (manyRestarted - fewRestarted) / added.length;
   return { each: (many - few) / added.length, restartEach, peak, restartPeak };
@@ -76,7 +76,7 @@ async function restart({ operators }: Bench, file: string): Promise<void> {
     NODE_OPTIONS: `--import=${new URL('../heap-probe.mjs', import.meta.url).href}`,
     HEAP_PROBE_FILE: file,
   };
-  await operators.stopLeader('SIGTERM');
+  await operators.stopLeader();
   await operators.startLeader({ operatorEnv });
 }
 

@@ -1,4 +1,4 @@
-// Fills Redis with two days of made-up task attempts of an online shop, so that tests and the benchmark have tasks,
+// Fills Redis with two days of made-up task attempts of an online shop, so that tests have tasks,
 // failures and statistics to query.
 import { randomUUID } from 'node:crypto';
 import { eventLimits, type AttemptEvent } from '#core/tasks/attempts/attempt-event.ts';
