@@ -39,6 +39,8 @@ function lossesWith(processes: readonly ListedProcess[], { own = [worker()], poo
 test.each<[string, ListedProcess[]]>([
   ['init programs and shells', [['tini -- /start'], ['/bin/bash /start'], child('tail -f log', 2), worker(2)]],
   ['the shell of busybox', [['busybox sh /start'], worker()]],
+  ['a script that sleeps for ever', [['sh /start'], worker(), child('sleep infinity', 1)]],
+  ["a task's shell loop", [worker(), child('sh -c poll', 1, '_MP_FORK_LOGLEVEL_=30'), child('sleep 5', 2)]],
   ['supervisord', [['python3 /usr/bin/supervisord -n'], worker()]],
   ['a program that only starts Celery', [['uv run celery -A shop worker'], worker()]],
   ['a Python program that restarts Celery', [['python watchmedo -- celery -A shop worker'], worker()]],
@@ -54,6 +56,10 @@ test.each<[string, ListedProcess[]]>([
   ['gunicorn', [worker(), [web], child(web, 2)]],
   ['nginx', [['sh /start'], worker(), ['nginx: master process'], child('nginx: worker process', 3)]],
   ['crond', [worker(), ['/bin/busybox crond -f']]],
+  ['sh', [worker(), child('sh -c hunter2', 1), child('sleep 3600', 2)]],
+  ['bash', [['/bin/bash /start'], worker(), child('sleep 1h', 1)]],
+  ['ash', [worker(), ['busybox ash /clean'], child('busybox sleep 60', 2)]],
+  ['gunicorn', [worker(), [web], child('sh -c poll', 2), child('sleep 5', 3)]],
   ['flower', [worker(), [`${celery} flower`]]],
   ['manage.py', [['python -u manage.py serve'], worker()]],
   ['python', [worker(), ['python -c hunter2']]],
@@ -85,6 +91,12 @@ test.each([
 
 test.each<[string, ListedProcess[], Sides, string[]]>([
   ['the pool runs the server too', [[web]], { own: [worker(), [web]] }, []],
+  [
+    'the pool is within a run of the same loop',
+    [['sh /loop'], child('sleep 9', 2)],
+    { own: [worker(), ['sh /loop']] },
+    [],
+  ],
   ["the server's Service misses the pool", [[web]], { own: [worker(), [web]], labels: {} }, ['site']],
   ['the pool has the same container without a shell', [], { images: ['envoy', 'envoy'] }, []],
   ['the pool lacks a container without a shell', [], { images: ['envoy', 'other'] }, ['proxy']],

@@ -22,9 +22,10 @@ export interface Successors {
   readonly pods: readonly RunningPod[];
 }
 
-/** Shells, init programs, and what scripts wait with. */
+const shell = /^(a|ba|da|k|z)?sh$/;
+/** Init programs, and what scripts wait with. */
 const plumbing =
-  /^((a|ba|da|k|z)?sh|(tini|s6|runsv).*|(dumb|docker)-init|catatonit|supervisord|honcho|gosu|su|sudo|runuser|timeout|sleep|tail|tee|cat)$/;
+  /^((tini|s6|runsv).*|(dumb|docker)-init|catatonit|supervisord|honcho|gosu|su|sudo|runuser|timeout|sleep|tail|tee|cat)$/;
 
 /** `workers` are those of the pod, whose pools are checked by their queues. */
 export function lossesOf(
@@ -50,7 +51,7 @@ export function lossesOf(
       .filter(({ container, process }) => !shapes.has(shapeOf(process, container)))
       .map(({ container, process, name }) => ({
         name,
-        text: `no pool runs the process ${name} (pid ${process.pid} in the container ${container.name}): give it a workload of its own, or follow this one without celery.app`,
+        text: `no pool runs the ${shell.test(name) ? 'shell loop of' : 'process'} ${name} (pid ${process.pid} in the container ${container.name}): give it a workload of its own, or follow this one without celery.app`,
       }))
       .filter(({ name }) => name !== 'beat' || !all.pools.some((pool) => pool.spec.celery?.app && runsBeat(pool))),
     ...[...old.unread]
@@ -104,11 +105,18 @@ function programsOf(container: RunningContainer, workers: readonly Process[]): r
     '_MP_FORK_LOGLEVEL_' in process.variables || celery.some((each) => isForkOf(process, each));
   const isWrapper = (process: RunningProcess): boolean =>
     starters.has(process) && process.words.some((word) => /(^|\/)celery$/.test(word));
-  const all = container.processes.filter(
-    (each) =>
-      !(celery.includes(each) || plumbing.test(nameOf(each)) || isWrapper(each) || lineage(each).some(isOfTask)),
+  const others = container.processes.filter((each) => !celery.includes(each) && !lineage(each).some(isOfTask));
+  const all = others.filter((each) => !(shell.test(nameOf(each)) || plumbing.test(nameOf(each)) || isWrapper(each)));
+  return [...all, ...others.filter((each) => isPausedLoop(each, others))].filter(
+    (each) => !lineage(each).some((one) => one !== each && all.includes(one) && !starters.has(one)),
   );
-  return all.filter((each) => !lineage(each).some((one) => one !== each && all.includes(one) && !starters.has(one)));
+}
+
+/** Between two runs of its job, a shell loop shows only a `sleep` that will end. */
+function isPausedLoop(process: RunningProcess, all: readonly RunningProcess[]): boolean {
+  const isPause = (child: RunningProcess): boolean =>
+    child.parent === process.pid && nameOf(child) === 'sleep' && !/^inf/i.test(child.words.at(-1) ?? '');
+  return shell.test(nameOf(process)) && all.some(isPause);
 }
 
 /** Such as `nginx`, `manage.py` or `flower`. */
