@@ -9,6 +9,7 @@ import { priorityKeysOf, type AppDescription } from './app-description.ts';
 import { formatYamlComment, formatObjectYaml } from '../../manifest/commented-yaml.ts';
 import type { InitOptions } from './init-options.ts';
 import { imagePoolSections } from './image-pool.ts';
+import { commentsOf, remark, type Notice } from './notices.ts';
 import type { InspectedApp } from './pool-sections.ts';
 import { lockComments, uniqueSections } from './unique-sections.ts';
 import { withoutSizedBatches } from './batching.ts';
@@ -171,7 +172,7 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
     `The Celery app ${options.app} of ${options.pod.image}. Tasks: ${Object.keys(app.tasks).length}. Queues: ${app.queues.length}.`,
     'init cannot detect queues that are named only in calls, as in apply_async(queue=…). If there are any, list all queues with --queue.',
     ...connectionComments(app, options),
-    ...settingComments(app),
+    ...commentsOf(settingNotices(app)),
     ...queueOrderComments(app, options),
     ...lockComments(app),
     ...[...doubts].flatMap(([doubt, tasks]) => {
@@ -184,9 +185,9 @@ function headComments(app: AppDescription, options: Options): readonly string[] 
   ];
 }
 
-export function settingComments(app: AppDescription): readonly string[] {
-  return [...describeUnsafeSettings(withoutSizedBatches(app)), ...noticesOf(app.settings)].map(
-    ({ sentence }) => `NOTE: ${sentence}.`,
+export function settingNotices(app: AppDescription): readonly Notice[] {
+  return [...describeUnsafeSettings(withoutSizedBatches(app)), ...noticesOf(app.settings)].flatMap(({ sentence }) =>
+    remark(`NOTE: ${sentence}.`),
   );
 }
 

@@ -5,11 +5,12 @@ import { priorityKeysOf, type AppDescription } from './app-description.ts';
 import { batchingOf } from './batching.ts';
 import { firstNames } from './first-names.ts';
 import type { InitOptions, PodFields } from './init-options.ts';
-import { beatProbesOf, policyComments } from './policy-fields.ts';
+import { commentsOf } from './notices.ts';
+import { beatProbesOf, policyNotices } from './policy-fields.ts';
 import {
   commandOf,
-  entrypointComments,
-  envSection,
+  entrypointNotices,
+  envFields,
   keepValuesOf,
   poolSections,
   poolTypeOf,
@@ -65,14 +66,15 @@ export function imagePoolSections(
       },
     },
   };
+  const variables = envFields({ pod: { env: [...home, ...env] } }, keepValuesOf(found).includes('ResultBackend'));
   return poolSections({
     head: { comments: queues.length > 1 ? [separatePoolsComment] : [], fields: { queues, runtime: 'Celery', image } },
     ...celeryPlan(found, options),
     app,
     accelerator: pod.accelerator,
     rest: [
-      { comments: policyComments(found), fields: pod },
-      envSection({ pod: { env: [...home, ...env] } }, keepValuesOf(found).includes('ResultBackend')),
+      { comments: commentsOf(policyNotices(found)), fields: pod },
+      { comments: commentsOf(variables.notices), fields: variables.value },
       size,
       batching,
       pod.resources === undefined ? resourcesSection : {},
@@ -112,7 +114,7 @@ function celeryPlan(found: InspectedApp, options: InitOptions) {
   const delivery = deliverySettings(app);
   return {
     celeryComments: [
-      ...entrypointComments(found),
+      ...commentsOf(entrypointNotices(found)),
       ...(pool === undefined ? [workerOptionsComment] : []),
       ...coroutineComments(app, pool),
       customStartComment,

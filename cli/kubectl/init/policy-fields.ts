@@ -3,6 +3,7 @@
 import { defined } from '#core/base/defined.ts';
 import { policyFieldsIn } from '#core/reports/why/pools/policy-advice.ts';
 import type { PodFields } from './init-options.ts';
+import { decision, type Notice } from './notices.ts';
 
 type Admitted = { readonly policyFields?: Partial<PodFields> };
 
@@ -29,9 +30,9 @@ export function fieldsForRefusal(refusal: string, pod: PodFields, python: readon
   };
 }
 
-export function policyComments(found: Admitted | undefined): readonly string[] {
+export function policyNotices(found: Admitted | undefined): readonly Notice[] {
   const fields = Object.keys(found?.policyFields ?? {}).join(', ');
-  return fields === '' ? [] : [`CHOOSE: a quota or a policy of the namespace requires ${fields}. Review the values.`];
+  return decision(fields !== '' && `a quota or a policy of the namespace requires ${fields}. Review the values.`);
 }
 
 /** The policy that requires probes of the workers also requires them of beat. */

@@ -7,6 +7,7 @@ import type { AppDescription } from './app-description.ts';
 import type { SpecSection } from '../../manifest/commented-yaml.ts';
 import type { FilesPlan } from './image-files.ts';
 import type { PodFields } from './init-options.ts';
+import { decision, remark, type Notice, type WithNotices } from './notices.ts';
 
 /** The description of an app, and how Python was started in its image. */
 export interface InspectedApp {
@@ -115,33 +116,32 @@ export function keepValuesOf({ app, usesEntrypoint }: InspectedApp): readonly Ke
   return (['ResultBackend', 'Entrypoint', 'Home'] as const).filter((each) => needed[each]);
 }
 
-export function entrypointComments({ entrypointFailure }: InspectedApp): readonly string[] {
+export function entrypointNotices({ entrypointFailure }: InspectedApp): readonly Notice[] {
   if (entrypointFailure === undefined) return [];
-  return [
-    `CHOOSE: the image's ENTRYPOINT did not start Python (${entrypointFailure}), so the pool skips it. If the ` +
+  return decision(
+    `the image's ENTRYPOINT did not start Python (${entrypointFailure}), so the pool skips it. If the ` +
       'workers need the ENTRYPOINT, provide the settings that it is missing or end it with exec "$@", and run ' +
       'init again.',
-  ];
+  );
 }
 
 export const poolVariables: readonly string[] = [...celeryVariables, 'REMAP_SIGTERM'];
 
 /** Omits the variables that a pool sets itself, because it rejects them in `env`. */
-export function envSection(
+export function envFields(
   { pod: { env = [] } }: { readonly pod: Pick<PodFields, 'env'> },
   keepsResults: boolean,
-): SpecSection {
+): WithNotices<object> {
   const reserved = poolVariables.filter((name) => !keepsResults || name !== 'CELERY_RESULT_BACKEND');
   const dropped = env.map(({ name }) => name).filter((name) => reserved.includes(name));
   const kept = env.filter(({ name }) => !dropped.includes(name));
   const broken = kept
     .filter(({ value = '' }) => dropped.some((name) => value.includes(`$(${name})`)))
-    .map(
-      ({ name }) =>
-        `CHOOSE: ${name} refers to such a variable, which Kubernetes can no longer expand. Give it its own value.`,
+    .flatMap(({ name }) =>
+      decision(`${name} refers to such a variable, which Kubernetes can no longer expand. Give it its own value.`),
     );
   return {
-    comments: dropped.length === 0 ? [] : [`The pool sets ${dropped.join(', ')} itself.`, ...broken],
-    fields: { env: kept.length === 0 ? undefined : kept },
+    notices: [...remark(dropped.length > 0 && `The pool sets ${dropped.join(', ')} itself.`), ...broken],
+    value: { env: kept.length === 0 ? undefined : kept },
   };
 }

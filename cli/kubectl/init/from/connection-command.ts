@@ -7,7 +7,7 @@ import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { priorityKeysOf } from '../app-description.ts';
 import { ContainerReader, secretCommand, type SecretValue } from './credentials.ts';
 import type { Process } from './find-workers.ts';
-import type { Step } from './notices.ts';
+import type { Step } from '../notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { pythonOfWorker, urlOptionsOf } from './running-containers.ts';
 import { titleOf } from './workload.ts';

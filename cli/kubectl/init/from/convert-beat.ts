@@ -6,7 +6,7 @@ import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { beatProbesOf, passingProbe } from '../policy-fields.ts';
 import { convertContainer } from './convert-pod.ts';
 import { isSameApp, type FoundProcesses, type Process } from './find-workers.ts';
-import { decision, remark, type Notice, type WithNotices } from './notices.ts';
+import { decision, remark, type Notice, type WithNotices } from '../notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { titleOf, withoutDefaults } from './workload.ts';
 

@@ -7,7 +7,7 @@ import { isUnresolved, workerSettingsOf } from '#core/celery/command-line/worker
 import { workerOptions } from '#core/celery/settings/worker-options.ts';
 import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import type { Process } from './find-workers.ts';
-import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
+import { allOf, decision, remark, type Notice, type WithNotices } from '../notices.ts';
 import { shellVariable } from './running-workers.ts';
 import { withoutDefaults, type Fields } from './workload.ts';
 

@@ -2,7 +2,7 @@
 import { scalingWindowSchema, type ScalingWindow } from '#core/resources/worker-pool/scaling-window.ts';
 import { problemsOfWindows } from '#core/pools/scaling/scaling-windows.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
-import { decision, type WithNotices } from './notices.ts';
+import { decision, type WithNotices } from '../notices.ts';
 import type { Fields } from './workload.ts';
 
 /** While a trigger is active, KEDA keeps the count between `minReplicaCount` and `maxReplicaCount`. */

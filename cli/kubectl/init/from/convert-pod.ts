@@ -8,7 +8,7 @@ import { selectorOfPool } from '#core/resources/worker-pool/worker-labels.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { convertVolumes, mountsOf } from './convert-volumes.ts';
 import type { Process } from './find-workers.ts';
-import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
+import { allOf, decision, remark, type Notice, type WithNotices } from '../notices.ts';
 import { selects, withoutDefaults, type Container, type Fields } from './workload.ts';
 
 const podDefaults = {

@@ -3,7 +3,7 @@ import { pluralize } from '#core/reports/why/why.ts';
 import type { SpecSection } from '../../../manifest/commented-yaml.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { convertCronTrigger } from './convert-cron-triggers.ts';
-import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
+import { allOf, decision, remark, type Notice, type WithNotices } from '../notices.ts';
 import { selects, titleOf, type Fields, type SourceObject, type Workload } from './workload.ts';
 
 /** A ScaledObject comes first, because KEDA creates a HorizontalPodAutoscaler for it. */

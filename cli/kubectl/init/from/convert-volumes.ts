@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { volumeNameInPool, volumeSources } from '#core/resources/worker-pool/pod-volume-sources.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { Process } from './find-workers.ts';
-import { allOf, decision, remark, type Notice, type WithNotices } from './notices.ts';
+import { allOf, decision, remark, type Notice, type WithNotices } from '../notices.ts';
 import { withoutDefaults, type Container, type Fields, type SourceObject, type Workload } from './workload.ts';
 
 export function mountsOf({ volumeMounts }: Container): readonly Fields[] {

@@ -5,20 +5,12 @@ import { plainLine } from '#core/base/plain-text.ts';
 import { defaultConnectionName } from '#core/resources/task-queue/task-queue.ts';
 import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { formatObjectYaml, formatYamlComment } from '../../../manifest/commented-yaml.ts';
-import { queueComments, routesOf, settingComments } from '../app-manifests.ts';
+import { queueComments, routesOf, settingNotices } from '../app-manifests.ts';
 import { connectionStep, findUrl } from './connection-command.ts';
 import { assignBeats } from './convert-beat.ts';
 import { CredentialSecret, secretCommand } from './credentials.ts';
 import { isSameApp, type FoundProcesses, type Process } from './find-workers.ts';
-import {
-  decision,
-  decisionComments,
-  noticesOfComments,
-  remark,
-  type Notice,
-  type Step,
-  type WithNotices,
-} from './notices.ts';
+import { decision, decisionComments, remark, type Notice, type Step, type WithNotices } from '../notices.ts';
 import { freeName, type PoolDraft } from './pool-draft.ts';
 import { consumedQueuesOf, isBroadcastQueue, poolYaml } from './pool-yaml.ts';
 import type { Source } from './read-objects.ts';
@@ -106,7 +98,7 @@ function appNotices({ found, form }: PoolDraft): readonly Notice[] {
       form === 'Attached' &&
         "The container's command and entrypoint run in every new pod of a pool, also in several at once. So do the migrations of a start script.",
     ),
-    ...noticesOfComments(found === undefined ? [] : settingComments(found.app)),
+    ...(found === undefined ? [] : settingNotices(found.app)),
     ...remark(
       found === undefined &&
         'The app was not inspected. If its settings have a global_keyprefix, queue arguments, Broadcast queues or a worker_pool, add ' +

@@ -2,7 +2,7 @@
 // the cluster.
 import { isCredential } from '#core/celery/command-line/credentials.ts';
 import { shellQuote } from '#core/reports/why/suggested-commands.ts';
-import { decision, type WithNotices } from './notices.ts';
+import { decision, type WithNotices } from '../notices.ts';
 import { isCustomKind, podSelectorOf, titleOf, type Container, type Workload } from './workload.ts';
 
 /** Commands that print the values of a deployed container. `kubectl` includes the flags that select its namespace. */

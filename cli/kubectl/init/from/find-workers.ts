@@ -3,7 +3,7 @@ import { celeryCommandsOf, optionVariables, type CeleryCommand } from '#core/cel
 import type { Variables, Variable } from '#core/celery/command-line/shell-commands.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
-import { remark, type Notice } from './notices.ts';
+import { remark, type Notice } from '../notices.ts';
 import type { RunningContainer } from './process-list.ts';
 import type { Source } from './read-objects.ts';
 import { celeryProcessesOf, type Running } from './running-workers.ts';

@@ -4,7 +4,7 @@ import { workerPoolSpecSchema } from '#core/resources/worker-pool/worker-pool.ts
 import { findRuleViolations } from '../../../check/check-crd-rules.ts';
 import { Unusable } from '../../../exit-code.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
-import { decision, remark, type Notice, type WithNotices } from './notices.ts';
+import { decision, remark, type Notice, type WithNotices } from '../notices.ts';
 import type { Fields } from './workload.ts';
 
 interface Problem {

@@ -2,7 +2,7 @@
 import { findRefusedSetting, forbiddenKindOf, mayBeRoot, whyPreStopIsLeftOut } from '#core/celery/pod-rules.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import type { Process } from './find-workers.ts';
-import { decision, remark, type Notice } from './notices.ts';
+import { decision, remark, type Notice } from '../notices.ts';
 import { titleOf, type Workload } from './workload.ts';
 
 const owners = [

@@ -9,12 +9,12 @@ import { isSet, textOption, type Invocation } from '../../invocation.ts';
 import { withClusterFlags, type ClusterTarget } from '../../suggested-commands.ts';
 import { describeApp } from '../describe-app.ts';
 import { readGivenOptions, type GivenOptions } from '../init-options.ts';
-import { entrypointComments } from '../pool-sections.ts';
+import { entrypointNotices } from '../pool-sections.ts';
 import { findUrl } from './connection-command.ts';
 import { withoutSidecarBeats } from './convert-beat.ts';
 import { convertedManifests, type Converted } from './converted-manifests.ts';
 import { findWorkers, type Process } from './find-workers.ts';
-import { decision, noticesOfComments, remark, type Notice } from './notices.ts';
+import { decision, remark, type Notice } from '../notices.ts';
 import { draftPools, type DraftOptions, type PoolDraft } from './pool-draft.ts';
 import type { Broker } from './queue-coverage.ts';
 import { readClusterSource, readFileSource, type Source } from './read-objects.ts';
@@ -183,7 +183,7 @@ async function inspected(call: Invocation, draft: PoolDraft, given: GivenOptions
       pod: draft.pod,
       triesEntrypoint: usesEntrypoint,
     });
-    return { ...draft, found, notices: [...draft.notices, ...noticesOfComments(entrypointComments(found))] };
+    return { ...draft, found, notices: [...draft.notices, ...entrypointNotices(found)] };
   } catch (error) {
     const text = formatCommandError(error);
     if (text === undefined || call.signal.aborted) throw error;

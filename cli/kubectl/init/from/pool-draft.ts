@@ -12,7 +12,7 @@ import { claimNotices, replacedClaimsOf } from './convert-volumes.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
 import { copyNotices, followedPodNotices, isFollowable } from './follow-workload.ts';
-import { decision, remark, type Notice, type WithNotices } from './notices.ts';
+import { decision, remark, type Notice, type WithNotices } from '../notices.ts';
 import type { ConsumedQueue, QueueReport } from './running-workers.ts';
 import { titleOf, withoutDefaults, type Container, type SourceObject } from './workload.ts';
 

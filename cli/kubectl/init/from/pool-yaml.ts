@@ -5,8 +5,8 @@ import { reservedAnnotation, reservedLabel, selectorOfPool } from '#core/resourc
 import { formatObjectYaml, type SpecSection } from '../../../manifest/commented-yaml.ts';
 import { fieldsOf } from '../../../manifest/manifest.ts';
 import { batchingOf } from '../batching.ts';
-import { policyComments } from '../policy-fields.ts';
-import { commandOf, envSection, poolSections, poolTypeOf, type Kept } from '../pool-sections.ts';
+import { policyNotices } from '../policy-fields.ts';
+import { commandOf, envFields, poolSections, poolTypeOf, type Kept } from '../pool-sections.ts';
 import { rateLimitAdvice } from '../rate-limits.ts';
 import { isRedis, schemeOf } from './connection-command.ts';
 import { suggestedBeat } from './convert-beat.ts';
@@ -15,15 +15,7 @@ import { ContainerReader, type CredentialSecret } from './credentials.ts';
 import type { Process } from './find-workers.ts';
 import { fitToSchema } from './fit-to-schema.ts';
 import { workloadRefOf } from './follow-workload.ts';
-import {
-  allOf,
-  decision,
-  decisionComments,
-  noticesOfComments,
-  remark,
-  type Notice,
-  type WithNotices,
-} from './notices.ts';
+import { allOf, decision, decisionComments, remark, type Notice, type WithNotices } from '../notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { selects, titleOf, withoutDefaults, type Fields, type SourceObject } from './workload.ts';
 
@@ -229,14 +221,14 @@ function podOf(draft: PoolDraft, keepsResults: boolean, context: PoolContext): W
   const { found, worker, overrides } = draft;
   if (overrides !== undefined) return { value: [{ fields: overrides }], notices: [] };
   const { image: _image, ...pod } = { ...draft.pod, ...found?.policyFields };
-  const { comments = [], fields } = envSection({ pod }, keepsResults);
+  const env = envFields({ pod }, keepsResults);
   const readerOf = (name: string) => new ContainerReader(context.kubectl, worker.workload, name);
   const withoutCredentials = (all: typeof pod.sidecars | typeof pod.initContainers = []) =>
     allOf(all.map((each) => context.secret.takeFrom(each, readerOf(each.name), `${each.name}.`)));
   const sidecars = withoutCredentials(pod.sidecars);
   const initContainers = withoutCredentials(pod.initContainers);
   const safe = context.secret.takeFrom(
-    { ...pod, ...fields, sidecars: sidecars.value, initContainers: initContainers.value },
+    { ...pod, ...env.value, sidecars: sidecars.value, initContainers: initContainers.value },
     readerOf(worker.container.name),
     '',
   );
@@ -245,7 +237,8 @@ function podOf(draft: PoolDraft, keepsResults: boolean, context: PoolContext): W
   return {
     value: [{ fields: withoutDefaults(safe.value) }, metadata.value],
     notices: [
-      ...noticesOfComments([...policyComments(found), ...comments]),
+      ...policyNotices(found),
+      ...env.notices,
       ...decision(
         inRoot !== undefined &&
           `${inRoot.mountPath} is not in the HOME of the pool's user. Mount it elsewhere, and set HOME in env.`,

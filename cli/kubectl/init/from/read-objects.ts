@@ -8,7 +8,7 @@ import { formatFinding } from '../../../manifest/finding.ts';
 import { parseManifests } from '../../../manifest/parse-manifests.ts';
 import { readSource } from '../../../manifest/read-source.ts';
 import type { Cluster } from '../../cluster.ts';
-import { remark, type Notice } from './notices.ts';
+import { remark, type Notice } from '../notices.ts';
 import type { RunningContainer } from './process-list.ts';
 import { sourceObjectsOf, titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
 

@@ -5,7 +5,7 @@ import { beatLabel, poolLabel } from '#core/resources/worker-pool/worker-labels.
 import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { scalerOf } from './convert-scaling.ts';
 import type { FoundProcesses, Process } from './find-workers.ts';
-import type { Step } from './notices.ts';
+import type { Step } from '../notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { isCustomKind, titleOf, workloadsOf, type SourceObject, type Workload } from './workload.ts';
 import { zeroReplicasSteps } from './zero-replicas.ts';

@@ -1,7 +1,7 @@
 // Writes the step that keeps a followed workload at zero replicas, if its chart cannot render that.
 import { shellQuote } from '#core/reports/why/suggested-commands.ts';
 import { ownerOf } from './follow-workload.ts';
-import type { Step } from './notices.ts';
+import type { Step } from '../notices.ts';
 import type { PoolDraft } from './pool-draft.ts';
 import { titleOf, type Workload } from './workload.ts';
 

@@ -1,10 +1,10 @@
-// What `init --from` has to say about a conversion.
+// What `init` has to say about the objects that it generates.
 
 export interface Notice {
   readonly text: string;
   /**
-   * Whether the pool may be wrong unless the user decides something. Such a notice is a comment in the YAML. Any other
-   * is printed once, with the steps of the switch.
+   * Whether the pool may be wrong unless the user decides something. Such a notice is a comment in the YAML. `init --from`
+   * prints any other once, with the steps of the switch.
    */
   readonly needsDecision: boolean;
 }
@@ -35,12 +35,11 @@ export function allOf<T>(parts: readonly WithNotices<T>[]): WithNotices<T[]> {
   return { value: parts.map(({ value }) => value), notices: parts.flatMap(({ notices }) => notices) };
 }
 
-/** The comments of the YAML for those notices that need a decision. */
-export function decisionComments(notices: readonly Notice[]): readonly string[] {
-  return [...new Set(notices.filter(({ needsDecision }) => needsDecision).map(({ text }) => `CHOOSE: ${text}`))];
+export function commentsOf(notices: readonly Notice[]): readonly string[] {
+  return notices.map(({ text, needsDecision }) => (needsDecision ? `CHOOSE: ${text}` : text));
 }
 
-/** Reads comments that were written for the other form of `init`. */
-export function noticesOfComments(comments: readonly string[]): readonly Notice[] {
-  return comments.map((text) => ({ text: text.replace(/^CHOOSE: /, ''), needsDecision: text.startsWith('CHOOSE: ') }));
+/** The comments of the YAML for those notices that need a decision. */
+export function decisionComments(notices: readonly Notice[]): readonly string[] {
+  return [...new Set(commentsOf(notices.filter(({ needsDecision }) => needsDecision)))];
 }
