@@ -12,7 +12,7 @@ import { fieldsOf } from '../../manifest/manifest.ts';
 import { isSet, type Invocation } from '../invocation.ts';
 import { taskPages, type WorkflowTask } from '../runs/read-run.ts';
 import { matchesStep, noSuchStep, stepTasks } from '../runs/step-tasks.ts';
-import { stepOfTaskId, type TaskLogFilter } from './task-log-parser.ts';
+import { stepOfTaskId, type TaskLogFilter } from './task-log-selector.ts';
 
 /** The fields of a run's task that `logs` needs. */
 export interface LoggedTask {

@@ -15,7 +15,7 @@ import { printMissingLogs } from './missing-logs.ts';
 import { storedLogsOf, printStoredLog } from './stored-logs.ts';
 import { selectLogs, type LogSelection } from './log-selection.ts';
 import { readLogs, listWorkerPods, podLines, type LogScope, type WorkerPod } from './pod-logs.ts';
-import type { TaskLogLine, TaskLogFilter } from './task-log-parser.ts';
+import type { TaskLogLine, TaskLogFilter } from './task-log-selector.ts';
 
 export async function showLogs(call: Invocation): Promise<number> {
   const [name = '@latest', step] = call.words;

@@ -7,7 +7,7 @@ import { listObjects } from '#io/kube/list.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { objectPath, resources } from '#io/kube/resource.ts';
 import type { Cluster } from '../cluster.ts';
-import { TaskLogParser, type TaskLogLine, type TaskLogFilter } from './task-log-parser.ts';
+import { TaskLogSelector, type TaskLogLine, type TaskLogFilter } from './task-log-selector.ts';
 
 /** Every pod of a WorkerPool has this label. */
 const poolLabel = 'arpeggio.dev/pool';
@@ -77,7 +77,7 @@ export async function readLogs(cluster: Cluster, pods: readonly WorkerPod[], sco
 /** Yields the selected lines of one pod in order. A pod that is deleted or has not started yields none. */
 export async function* podLines({ client }: Cluster, pod: WorkerPod, scope: LogScope): AsyncGenerator<TaskLogLine> {
   const { namespace, wanted, signal, readUpTo } = scope;
-  const lines = new TaskLogParser(pod.name, wanted);
+  const lines = new TaskLogSelector(pod.name, wanted);
   const path = objectPath(resources.pods, { namespace, name: pod.name }, 'log');
   try {
     for await (const line of client.watch({ path, query: queryOf(pod, scope), accept: '*/*', signal })) {

@@ -12,7 +12,7 @@ import type { Invocation } from '../invocation.ts';
 import { formatCommandError } from '../format-error.ts';
 import { dataResources } from '../runs/read-run.ts';
 import type { LogSelection } from './log-selection.ts';
-import { stepOfTaskId } from './task-log-parser.ts';
+import { stepOfTaskId } from './task-log-selector.ts';
 
 export interface StoredLogs {
   /** Oldest first. */

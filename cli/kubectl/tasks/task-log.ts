@@ -12,7 +12,7 @@ import { formatCommandError } from '../format-error.ts';
 import { printStoredLog, readStoredLogs, formatStoredLogsError } from '../logs/stored-logs.ts';
 import { createLogUrlResolver } from '../logs/log-url.ts';
 import { readLogs, listWorkerPods } from '../logs/pod-logs.ts';
-import type { TaskLogLine } from '../logs/task-log-parser.ts';
+import type { TaskLogLine } from '../logs/task-log-selector.ts';
 
 interface PodLog {
   readonly lines: readonly TaskLogLine[];

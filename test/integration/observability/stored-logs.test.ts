@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { TaskLogParser } from '#cli/kubectl/logs/task-log-parser.ts';
+import { TaskLogSelector } from '#cli/kubectl/logs/task-log-selector.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { encodeTaskId } from '#core/base/task-id.ts';
 import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
@@ -256,7 +256,7 @@ test.concurrent.each<Kind>([{ name: 'live-typescript' }, { name: 'live-celery', 
     const id = await send(kind, 'fail');
     const [log] = (await untilKept(kind, id, 'Failed')) as [StoredLog];
     const isAdded = (isAll: boolean): boolean => {
-      const parser = new TaskLogParser(log.pod, { run: '0'.repeat(12), given: new Map([[id, 0]]), isAll });
+      const parser = new TaskLogSelector(log.pod, { run: '0'.repeat(12), given: new Map([[id, 0]]), isAll });
       const shown = new ShownLines();
       // A printed line is attributed to the task if it has the task's id, which a real task does not print.
       const lines = worker

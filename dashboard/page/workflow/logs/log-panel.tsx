@@ -8,6 +8,7 @@ import {
   type LoggingPool,
 } from '#core/tasks/logs/log-link.ts';
 import { describeMissingLog, storedLogHeading } from '#core/tasks/logs/log-captions.ts';
+import { linesOfTask } from '#core/tasks/logs/pod-log.ts';
 import { ShownLines } from '#core/tasks/logs/shown-lines.ts';
 import type { TaskLogFields } from '#core/resources/queue-contents/task-log.ts';
 import { Fragment, useState } from 'react';
@@ -28,7 +29,6 @@ import {
   type LogSearch,
   type PodLog,
 } from './log-search.ts';
-import { linesOfTask } from './task-log-lines.ts';
 import { readLogContainingTask, formatLogLine } from './pod-log.ts';
 import { withoutRepeatedTraceback } from './repeated-traceback.ts';
 

@@ -1,13 +1,16 @@
-// Extracts the lines of one task from a worker pod's log, in which many tasks are interleaved. It understands Celery's
-// text format and JSON logs.
+// Attributes the lines of a worker pod's log, in which many tasks are interleaved, to their tasks. It understands Celery's
+// text format and JSON logs. The command line and the dashboard both use it.
 import { startsLogRecord } from '#core/celery/log-messages.ts';
 
-interface Message {
-  readonly lines: string[];
+/** One record of a log, as far as its first line tells. */
+export interface Message {
+  readonly firstLine: string;
   /** The prefork child process that wrote the message. Such a process runs one task at a time. */
   readonly process: string | undefined;
   /** The task that the message is about. */
   readonly taskId: string | undefined;
+  /** Whether the format says so. Otherwise the id was only found somewhere in the line. */
+  readonly isNamed: boolean;
 }
 
 const header = /^\[[^\]]*: [A-Z]+\/(?:(ForkPoolWorker-\d+)|[^\]]+)\] /;
@@ -20,34 +23,45 @@ const taskEndPattern = /^\S+ [^\]]*\] Task \S+ (succeeded in|raised|retry:|ignor
 const infoLevelPattern = /\] Task \S+ (received|succeeded in)/;
 
 /**
+ * Returns the message to which a line belongs: `last` if the line continues that, as a traceback does. In a format
+ * without a known position for the task id, `findId` looks for the ids that the caller wants.
+ */
+export function messageOfLine(
+  line: string,
+  last: Message | undefined,
+  findId: (line: string) => string | undefined,
+): Message {
+  // A JSON line is a complete message. Plain text after it, such as from `console.log`, may come from any task.
+  const mayContinue = last !== undefined && !startsLogRecord(line) && !last.firstLine.startsWith('{');
+  if (mayContinue && (last.isNamed || (findId(line) ?? last.taskId) === last.taskId)) return last;
+  const named = startsLogRecord(line) ? namedTaskOf(line) : undefined;
+  return {
+    firstLine: line,
+    process: header.exec(line)?.[1],
+    taskId: named ?? findId(line),
+    isNamed: named !== undefined,
+  };
+}
+
+/** Outside a task, Celery's formatter gives `???` as the id. */
+function namedTaskOf(line: string): string | undefined {
+  const pattern = line.startsWith('{') ? /"task(?:Id|_id)": ?"(?!\?{3})([^"]+)"/ : celeryTaskPattern;
+  return pattern.exec(line.replace(header, ''))?.[1];
+}
+
+/**
  * The messages about the task with their tracebacks, plus what its process printed while it ran. Undefined if there are
  * none.
  */
 export function linesOfTask(log: string, taskId: string): readonly string[] | undefined {
-  const messages = parseMessages(log, taskId);
+  const findId = (line: string) => (line.includes(taskId) ? taskId : undefined);
+  let last: Message | undefined;
+  const linesByMessage = Map.groupBy(log.trimEnd().split('\n'), (line) => (last = messageOfLine(line, last, findId)));
+  const messages = [...linesByMessage.keys()];
   // Unless it logs at the INFO level, Celery does not report when a process has finished a task.
   const printed = infoLevelPattern.test(log) ? printedBy(messages, taskId) : new Set<Message>();
-  const taskMessages = messages.filter((each) => each.taskId === taskId || printed.has(each));
-  return taskMessages.length === 0 ? undefined : taskMessages.flatMap(({ lines }) => lines);
-}
-
-function parseMessages(log: string, wanted: string): readonly Message[] {
-  const messages: Message[] = [];
-  for (const line of log.trimEnd().split('\n')) {
-    const last = messages.at(-1);
-    // A JSON line is a complete message. Plain text after it, such as from `console.log`, may come from any task.
-    if (last !== undefined && !startsLogRecord(line) && last.lines[0]?.startsWith('{') !== true) last.lines.push(line);
-    else messages.push({ lines: [line], process: header.exec(line)?.[1], taskId: taskOf(line, wanted) });
-  }
-  return messages;
-}
-
-/** In a format without a known position for the task id, a line belongs to the wanted task if it contains that id. */
-function taskOf(line: string, wanted: string): string | undefined {
-  const named = line.startsWith('{')
-    ? /"task(?:Id|_id)": ?"([^"]+)"/.exec(line)
-    : celeryTaskPattern.exec(line.replace(header, ''));
-  return named?.[1] ?? (line.includes(wanted) ? wanted : undefined);
+  const own = messages.filter((each) => each.taskId === taskId || printed.has(each));
+  return own.length === 0 ? undefined : own.flatMap((each) => linesByMessage.get(each) ?? []);
 }
 
 /** The messages without a task id that a process wrote between the end of its previous task and the end of this one. */
@@ -66,7 +80,7 @@ function splitAtTaskEnds(messages: readonly Message[]): readonly (readonly Messa
   const segments: Message[][] = [[]];
   for (const message of messages) {
     segments.at(-1)?.push(message);
-    if (taskEndPattern.test(message.lines[0] ?? '')) segments.push([]);
+    if (taskEndPattern.test(message.firstLine)) segments.push([]);
   }
   return segments;
 }
@@ -76,6 +90,5 @@ function splitAtTaskEnds(messages: readonly Message[]): readonly (readonly Messa
  * which names the task.
  */
 function belongsToTask(segment: readonly Message[], taskId: string): boolean {
-  const last = segment.findLast(({ lines: [line = ''] }) => celeryTaskPattern.test(line.replace(header, '')));
-  return last?.taskId === taskId;
+  return segment.findLast(({ isNamed }) => isNamed)?.taskId === taskId;
 }

@@ -1,7 +1,6 @@
-// Parses the log of a worker pod for `kubectl arpeggio logs`: attributes each line to a task by the task id in it, and
-// keeps the lines of the selected tasks.
+// Selects the lines of a worker pod's log that `kubectl arpeggio logs` shows, and gives each its level and fields.
 import { decodeTaskId } from '#core/base/task-id.ts';
-import { startsLogRecord } from '#core/celery/log-messages.ts';
+import { messageOfLine, type Message } from '#core/tasks/logs/pod-log.ts';
 import { headFields, type ShownLine } from '#core/tasks/logs/shown-lines.ts';
 import type { LogEntry } from '../../show/log-line.ts';
 
@@ -30,11 +29,8 @@ export function stepOfTaskId(taskId: string, { given }: TaskLogFilter): number |
   return given?.get(taskId) ?? decodeTaskId(taskId)?.step;
 }
 
-/**
- * Matches where a client id may appear: as `task[id]` in Celery's lines, in the JSON of Node workers, or anywhere if it
- * is a UUID.
- */
-const clientIdPattern = /\w\[([^[\]]+)\]|"taskId":"([^"]+)"|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
+/** Matches what may be a task id in an app's own format: the `id` of `task[id]`, and any UUID. */
+const idPattern = /(?<=\w\[)[^[\]]+(?=\])|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 
 /** TypeScript workers write pino's numbers. Its `trace` counts as `debug`, and `fatal` as `error`. */
 const levels: Readonly<Record<string, LogEntry['level']>> = {
@@ -45,22 +41,14 @@ const levels: Readonly<Record<string, LogEntry['level']>> = {
   60: 'error',
 };
 
-/**
- * Node workers log JSON with the id of the task. Celery logs text that contains the id, followed by continuation lines
- * such as a traceback.
- */
-export class TaskLogParser {
+export class TaskLogSelector {
   readonly #pod: string;
   readonly #filter: TaskLogFilter;
-  readonly #runTaskIdPattern: RegExp;
-  /** The task whose message the next line may continue. */
-  #currentTaskId: string | undefined;
+  #message: Message | undefined;
 
   constructor(pod: string, wanted: TaskLogFilter) {
     this.#pod = pod;
     this.#filter = wanted;
-    const { run } = wanted;
-    this.#runTaskIdPattern = new RegExp(`${run.slice(0, 8)}-${run.slice(8)}-8[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}`);
   }
 
   /**
@@ -69,22 +57,14 @@ export class TaskLogParser {
   read(line: string): TaskLogLine | undefined {
     const space = line.indexOf(' ');
     const [at, text] = space === -1 ? ['', line] : [line.slice(0, space), line.slice(space + 1)];
-    const continues = !startsLogRecord(text);
-    const taskId =
-      this.#clientIdIn(text) ?? this.#runTaskIdPattern.exec(text)?.[0] ?? (continues ? this.#currentTaskId : undefined);
-    // A JSON line is a complete message. Plain text after it, as from `console.log`, may belong to any task.
-    this.#currentTaskId = text.startsWith('{') ? undefined : taskId;
+    this.#message = messageOfLine(text, this.#message, () => text.match(idPattern)?.find((id) => this.#isOfRun(id)));
+    const taskId = this.#isOfRun(this.#message.taskId ?? '') ? this.#message.taskId : undefined;
     if (!this.#isSelected(taskId)) return undefined;
     return { at, pod: this.#pod, text, ...(taskId === undefined ? {} : { taskId }), entry: entryOf(text, this.#pod) };
   }
 
-  #clientIdIn(text: string): string | undefined {
-    const { given } = this.#filter;
-    if (given === undefined) return undefined;
-    const candidates = [...text.matchAll(clientIdPattern)].map(
-      ([whole, inBrackets, inJson]) => inBrackets ?? inJson ?? whole,
-    );
-    return candidates.find((id) => given.has(id));
+  #isOfRun(taskId: string): boolean {
+    return this.#filter.given?.has(taskId) === true || decodeTaskId(taskId)?.run48 === this.#filter.run;
   }
 
   #isSelected(taskId: string | undefined): boolean {

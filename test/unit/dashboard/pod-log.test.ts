@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { linesOfTask } from '../../../dashboard/page/workflow/logs/task-log-lines.ts';
+import { linesOfTask } from '#core/tasks/logs/pod-log.ts';
 
 const by = (process: string, text: string): string => `[2026-12-26 08:23:38,973: INFO/${process}] ${text}`;
 const main = 'MainProcess';
@@ -50,6 +50,11 @@ const logs: Readonly<Record<string, readonly string[]>> = {
     '+  File "x.py"',
     '2026-12-26 08:23:39 ERROR id=you failed',
     '  File "y.py"',
+  ],
+  'a format whose records begin with neither a date nor a level': [
+    'level=info msg=ready',
+    '+level=error id=me',
+    '+  File "x.py"',
   ],
   'a worker for TypeScript': [
     '+{"taskId":"me","msg":"begins"}',

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { encodeTaskId } from '#core/base/task-id.ts';
-import { TaskLogParser } from '#cli/kubectl/logs/task-log-parser.ts';
+import { TaskLogSelector } from '#cli/kubectl/logs/task-log-selector.ts';
 
 const run = '0123456789ab';
 const idOf = (step: number, of = run): string =>
@@ -10,7 +10,7 @@ const json = (fields: object): string => `${at} ${JSON.stringify({ level: 30, po
 
 describe('the worker log lines that `kubectl arpeggio logs` shows for a run', () => {
   test("are the lines that carry the id of one of the run's tasks", () => {
-    const lines = new TaskLogParser('cpu-1', { run });
+    const lines = new TaskLogSelector('cpu-1', { run });
     expect(lines.read(json({ task: 'load', taskId: idOf(1), rows: 12, msg: 'read it' }))).toEqual({
       at,
       pod: 'cpu-1',
@@ -23,7 +23,7 @@ describe('the worker log lines that `kubectl arpeggio logs` shows for a run', ()
   });
 
   test('have the level that a TypeScript worker wrote as a number', () => {
-    const lines = new TaskLogParser('cpu-1', { run });
+    const lines = new TaskLogSelector('cpu-1', { run });
     const shown = [20, 30, 40, 50].map((level) => lines.read(json({ level, taskId: idOf(1) }))?.entry.level);
     expect(shown).toEqual(['debug', 'info', 'warn', 'error']);
   });
@@ -38,9 +38,9 @@ describe('the worker log lines that `kubectl arpeggio logs` shows for a run', ()
       json({ task: 'load', taskId: '5c0c9d1e-0000-4000-8000-000000000000', msg: 'read it' }),
       `${at} [2026-12-23 08:00:00,123: INFO/MainProcess] Task shop.load[upload 8] received`,
     ];
-    const found = (lines: TaskLogParser) => said.map((line) => lines.read(line)?.taskId);
-    expect(found(new TaskLogParser('shop-1', { run, given }))).toEqual([...given.keys(), undefined]);
-    expect(found(new TaskLogParser('shop-1', { run, given, steps: new Set([1]) }))).toEqual([
+    const found = (lines: TaskLogSelector) => said.map((line) => lines.read(line)?.taskId);
+    expect(found(new TaskLogSelector('shop-1', { run, given }))).toEqual([...given.keys(), undefined]);
+    expect(found(new TaskLogSelector('shop-1', { run, given, steps: new Set([1]) }))).toEqual([
       'upload 7',
       undefined,
       undefined,
@@ -48,7 +48,7 @@ describe('the worker log lines that `kubectl arpeggio logs` shows for a run', ()
   });
 
   test('include the traceback that follows a Celery error line', () => {
-    const lines = new TaskLogParser('shop-1', { run });
+    const lines = new TaskLogSelector('shop-1', { run });
     const said = [
       `[2026-12-23 08:00:00,123: ERROR/ForkPoolWorker-1] Task shop.load[${idOf(1)}] raised unexpected: ValueError()`,
       'Traceback (most recent call last):',
@@ -61,7 +61,7 @@ describe('the worker log lines that `kubectl arpeggio logs` shows for a run', ()
 
   test("can be limited to one step or one attempt, or widened to the pod's whole log", () => {
     const of = (wanted: object): readonly boolean[] => {
-      const lines = new TaskLogParser('cpu-1', { run, ...wanted });
+      const lines = new TaskLogSelector('cpu-1', { run, ...wanted });
       return [json({ taskId: idOf(1) }), json({ taskId: idOf(2) }), json({ msg: 'connected' })].map(
         (line) => lines.read(line) !== undefined,
       );
@@ -75,7 +75,7 @@ describe('the worker log lines that `kubectl arpeggio logs` shows for a run', ()
 test('`kubectl arpeggio logs` does not attribute a plain `console.log` line to the task that logged before it', () => {
   const log = [1, 2, 3].flatMap((step) => [`${at} plain ${step}`, json({ taskId: idOf(step), msg: `own ${step}` })]);
   const shown = (isAll: boolean) => {
-    const lines = new TaskLogParser('cpu-1', { run, ids: new Set([idOf(2)]), isAll });
+    const lines = new TaskLogSelector('cpu-1', { run, ids: new Set([idOf(2)]), isAll });
     return log.flatMap((line) => lines.read(line)?.entry.message ?? []);
   };
   expect(shown(true)).toEqual(['plain 1', 'plain 2', 'own 2', 'plain 3']);
