@@ -71,7 +71,11 @@ export class LargeValues {
         return { kind: 'Kept', texts: await this.#readRetained(runOf(message), request.fields) };
       return { kind: 'Stored', content: await this.#fetch(runOf(message), request) };
     } catch (error) {
-      return { kind: 'Unavailable', message: (error as Error).message };
+      return {
+        kind: 'Unavailable',
+        message: (error as Error).message,
+        ...(error instanceof MissingValue && { missingValue: error.url }),
+      };
     }
   }
 
@@ -170,9 +174,9 @@ export class LargeValues {
       throw new Error(`${what}, but this worker can read values only from ${values.url}/${run}`);
     return this.#withRetries(fetchRetryDelaysMs, async () => {
       const found = await values.get({ run, digest });
-      if (found === undefined) throw new ValueStoreFailure(`${what}, and ${missingValueMessage}`, { isRefusal: true });
+      if (found === undefined) throw new MissingValue(`${what}, and ${missingValueMessage}`, url);
       if (found.length !== bytes || digestOf(found) !== digest)
-        throw new ValueStoreFailure(`${what}, and was changed there`, { isRefusal: true });
+        throw new MissingValue(`${what}, and was changed there`, url);
       return found;
     });
   }
@@ -192,6 +196,16 @@ export class LargeValues {
         await pause(this.#ports, waitMs);
       }
     }
+  }
+}
+
+/** The object is gone, or was changed. If it came from the cache, the operator computes it again. */
+class MissingValue extends ValueStoreFailure {
+  readonly url: string;
+
+  constructor(message: string, url: string) {
+    super(message, { isRefusal: true });
+    this.url = url;
   }
 }
 

@@ -55,7 +55,8 @@ export class ServerOutages {
   }
 
   async #lose({ tag, text }: Delivery, { task, id, headers }: TaskMessage, cause: string): Promise<Outcome> {
-    if (headers.has(onLostHeader)) return { kind: 'Lost', cause, message: `${cause}, and retry.onLost is Fail` };
+    if (headers.has(onLostHeader))
+      return { kind: 'Lost', forbiddenBy: 'onLost', cause, message: `${cause}, and retry.onLost is Fail` };
     const { log, recordServerDeath } = this.#ports;
     const { death, running } = this.#openOutage();
     log.warn({ task, taskId: id, cause }, 'a task has lost its server, and will run again');

@@ -69,6 +69,8 @@ export type Outcome =
       readonly isOutOfMemory?: boolean;
       /** Why it died, without user data. */
       readonly cause?: DeathCause;
+      /** The whole worker or its server was lost, and the step does not allow another run. */
+      readonly forbiddenBy?: 'onLost';
     }
   | { readonly kind: 'TimedOut'; readonly hardSeconds: number }
   | Poisonous;

@@ -91,7 +91,7 @@ function effectsOf(message: TaskMessage, outcome: EndOutcome, context: SettleCon
     case 'NotRegistered':
       return endWith(message, 'FAILURE', celeryError('NotRegistered', message.task), context);
     case 'Lost':
-      return failTask(message, celeryError('WorkerLostError', outcome.message), context);
+      return failTask(message, lostError(outcome), context);
     case 'TimedOut':
       return failTask(message, celeryError('TimeLimitExceeded', outcome.hardSeconds), context);
     case 'Poisonous':
@@ -258,6 +258,11 @@ function poison(message: TaskMessage, outcome: Poisonous, context: SettleContext
 /** One of Celery's own exceptions, without a traceback. */
 export function celeryError(type: Parameters<typeof celeryException>[0], ...args: readonly unknown[]): RaisedError {
   return { exception: celeryException(type, ...args), traceback: null };
+}
+
+function lostError({ message, forbiddenBy }: Outcome & { readonly kind: 'Lost' }): RaisedError {
+  const exception = celeryException('WorkerLostError', message);
+  return { exception: forbiddenBy === undefined ? exception : { ...exception, forbiddenBy }, traceback: null };
 }
 
 /** The task ends in this state, and nothing follows. */

@@ -2,10 +2,9 @@
 // only when a later task fails. The cached task then runs after all, and the failed task is retried.
 import { limits } from '#core/base/limits.ts';
 import { folderOf, isCacheFolder, storedReferences, runOfFolder } from '#core/celery/values/large-value.ts';
-import { missingValueMessage } from '#core/connection/value-store-errors.ts';
 import type { Observation } from '#core/runs/workflow/decide/observation.ts';
 import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
-import { readError } from '#core/runs/workflow/state/failure.ts';
+import { factsOf } from '#core/runs/workflow/state/failure.ts';
 import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
 import { runsOnce } from '#core/runs/workflow/state/runs-once.ts';
 import { isCachedAt, readSlot } from '#core/runs/workflow/state/slots.ts';
@@ -34,11 +33,7 @@ export function missingValuesIn({ view, identity }: CachingRun, seen: readonly O
 
 function missingFolderOf(seen: Observation): string | undefined {
   if (seen.seen !== 'Failed') return undefined;
-  const { type, message } = readError(seen.failure.exc);
-  const isMissing =
-    type === 'ValueUnavailable' && (message.includes(missingValueMessage) || message.includes('was changed there'));
-  // Workers of both runtimes use this wording to name the value.
-  const folder = isMissing ? folderOf(/ is in (\S+), and /.exec(message)?.[1] ?? '') : '';
+  const folder = folderOf(factsOf(seen.failure).missingValue ?? '');
   return isCacheFolder(folder) ? folder : undefined;
 }
 

@@ -2,7 +2,7 @@
 // explains the likely cause.
 import { unknownCause } from '#core/pools/death-cause.ts';
 import type { MissingMessageVerdict } from '#core/runs/workflow/decide/missing-message.ts';
-import { engineFailure, type Failure } from '#core/runs/workflow/state/failure.ts';
+import { engineFailure, withFacts, type Failure } from '#core/runs/workflow/state/failure.ts';
 import { forbiddenByApp } from '#core/runs/workflow/state/runs-once.ts';
 import { taskIdOf } from '#core/runs/workflow/publish/message.ts';
 import type { Outstanding } from '../run/outstanding.ts';
@@ -19,7 +19,9 @@ export interface MissingMessage {
   readonly wasAckedEarly?: boolean;
 }
 
-const lostForGood = engineFailure('WorkerLost', `the task was lost with its worker, and ${forbiddenByApp}`);
+const lostForGood = withFacts(engineFailure('WorkerLost', `the task was lost with its worker, and ${forbiddenByApp}`), {
+  forbiddenBy: 'app',
+});
 
 /** Notifies the run that this attempt will never produce a result. */
 export function reportMissingMessage({ outstanding, fate, nodename, partId, wasAckedEarly }: MissingMessage): void {

@@ -3,7 +3,7 @@ import { encodeException } from '#core/celery/results/exception.ts';
 import { encodeTrafficRules, parseTrafficRules, takesCanvases } from '#core/queues/traffic/traffic-rules.ts';
 import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
-import { retryAfterMsOf } from '#core/runs/workflow/state/failure.ts';
+import { factsOf } from '#core/runs/workflow/state/failure.ts';
 import { nullText } from '#core/base/json-text.ts';
 import { statusCountsOf } from '#operator/controllers/task-queue/queue-status-counts.ts';
 import { loadsOf } from '#operator/controllers/worker-pool/queue-loads.ts';
@@ -70,6 +70,6 @@ describe('the TypeScript worker', () => {
 
   test("stores Retry-After with a failure, for the step's retry", () => {
     const { exception } = toRaisedError(new TooManyRequests('busy', { retryAfter: 4 }), 'tasks');
-    expect(retryAfterMsOf({ exc: encodeException(exception), traceback: nullText })).toBe(4_000);
+    expect(factsOf({ exc: encodeException(exception), traceback: nullText }).retryAfterMs).toBe(4_000);
   });
 });

@@ -83,7 +83,8 @@ describe('a large task argument that is passed by reference to an object store',
     change(objects);
     const { given, pausesMs } = worker(values);
     const failed = await run(given, message);
-    expect(failed).toMatchObject({ kind: 'Failed', exception: { type: 'ValueUnavailable' } });
+    const missingValue = expect.stringMatching(/\/run\/[0-9a-f]{64}$/) as string;
+    expect(failed).toMatchObject({ kind: 'Failed', exception: { type: 'ValueUnavailable', missingValue } });
     expect(JSON.stringify(failed)).toMatch(says);
     expect(pausesMs).toHaveLength(2);
   });

@@ -180,16 +180,19 @@ describe('from what workers report about a task, the operator records', () => {
 test.each([
   { how: 'signal 9 (SIGKILL)', want: { state: 'Scheduled', attempt: 3, lost: 2 } },
   { how: 'exitcode 1', want: { state: 'Waiting', attempt: 3, lost: 3 } },
-])(
-  'a task with `retry.escalateTo` gets another attempt after its worker process ends with $how (new state: $want.state)',
-  ({ how, want }) => {
-    const exc = json(`{"exc_type":"WorkerLostError","exc_message":["Worker exited prematurely: ${how} Job: 0."]}`);
-    const escalating = planOf(normalise({ task: 'a', retry: { maxRetries: 1, escalateTo: 'large' } }));
-    const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[0, { ...at, lost: 2 }]]) };
-    const seen: Observation = { step: 0, member: 0, attempt: 2, seen: 'Lost', failure: { ...chordError, exc } };
-    expect(recordOf(escalating, state, seen, context)?.slot).toMatchObject(want);
-  },
-);
+  { how: 'SIGKILL of its worker', by: 'onLost', want: { state: 'Waiting' } },
+  { how: 'exitcode 2', by: 'app', want: { state: 'Lost' } },
+  // Workers of 0.11.0 have only these words.
+  { how: 'SIGKILL: it was lost, and retry.onLost is Fail', want: { state: 'Waiting' } },
+  { how: '(it is not run again, because acks_late or reject_on_worker_lost is False)', want: { state: 'Lost' } },
+])('a task with `retry.escalateTo` is $want.state after its worker process ends with $how', ({ how, by, want }) => {
+  const exc_message = [`Worker exited prematurely: ${how} Job: 0.`];
+  const exc = json(JSON.stringify({ exc_type: 'WorkerLostError', exc_message, exc_forbidden_by: by }));
+  const escalating = planOf(normalise({ task: 'a', retry: { maxRetries: 1, escalateTo: 'large' } }));
+  const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), [[0, { ...at, lost: 2 }]]) };
+  const seen: Observation = { step: 0, member: 0, attempt: 2, seen: 'Lost', failure: { ...chordError, exc } };
+  expect(recordOf(escalating, state, seen, context)?.slot).toMatchObject(want);
+});
 
 describe('one cycle in which the operator processes the task events of a run', () => {
   const empty = initialState(0);

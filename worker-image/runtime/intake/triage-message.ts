@@ -99,7 +99,11 @@ export function expiryNowMs(
 function lostBefore(message: TaskMessage): Outcome | undefined {
   const { wasInterrupted, deaths } = lossesOf(message);
   if (wasInterrupted && message.headers.has(onLostHeader)) {
-    return { kind: 'Lost', message: 'the worker that had it before was lost, and retry.onLost is Fail' };
+    return {
+      kind: 'Lost',
+      forbiddenBy: 'onLost',
+      message: 'the worker that had it before was lost, and retry.onLost is Fail',
+    };
   }
   const isTriedElsewhere = message.headers.has(maxDeathsHeader);
   const maxDeaths = isTriedElsewhere ? Number(message.headers.get(maxDeathsHeader)) : MAX_DEATHS;

@@ -1,7 +1,9 @@
 // Converts whatever a TypeScript task throws into an exception as Celery stores it, with a type, message, Python module
 // and traceback.
+import { defined } from '#core/base/defined.ts';
 import { stringifyJson } from '#core/base/json-text.ts';
 import type { RaisedError } from '#core/tasks/execution/outcome.ts';
+import { ValueUnavailable } from '../values/value-unavailable.ts';
 import { httpFactsOf } from './http-error.ts';
 import { isError } from './is-error.ts';
 import { basesOf, rootCauseOf, messageOf, tracebackOf, thrownTypeOf } from './thrown.ts';
@@ -29,6 +31,7 @@ export function toRaisedError(thrown: unknown, module: string): RaisedError {
       module: builtins.has(type) ? 'builtins' : (modules.get(type) ?? module),
       bases: modules.has(type) ? [] : basesOf(thrown),
       ...httpFactsOf(thrown),
+      ...(thrown instanceof ValueUnavailable && defined({ missingValue: thrown.missingValue })),
     },
     traceback: isError(thrown) ? tracebackOf(thrown) : null,
   };

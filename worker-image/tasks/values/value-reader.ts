@@ -159,7 +159,7 @@ export class ValueReader {
 
   async #request<Kind extends ValueRequest['kind']>(request: ValueRequest & { readonly kind: Kind }) {
     const response = await this.#requestValues(request);
-    if (response.kind === 'Unavailable') throw new ValueUnavailable(response.message);
+    if (response.kind === 'Unavailable') throw new ValueUnavailable(response.message, response.missingValue);
     return response as ValueResponse & { readonly kind: Kind };
   }
 

@@ -16,7 +16,7 @@ export type ValueResponse =
   /** A binary value that was fetched ahead is decoded, and each of its tensors has its own buffer. */
   | { readonly kind: 'Stored'; readonly content: StoredContent }
   | { readonly kind: 'Kept'; readonly texts: readonly JsonText[] }
-  | { readonly kind: 'Unavailable'; readonly message: string };
+  | { readonly kind: 'Unavailable'; readonly message: string; readonly missingValue?: string };
 
 /** Never rejects. */
 export type RequestValues = (request: ValueRequest) => Promise<ValueResponse>;

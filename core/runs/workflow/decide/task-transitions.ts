@@ -11,20 +11,13 @@ import type { RetryPolicy } from '#core/runs/canvas/element.ts';
 import { isLoneErrback } from '#core/runs/canvas/members.ts';
 import type { Plan, TaskStep } from '#core/runs/canvas/plan.ts';
 import type { SlotRecord } from '../state/advance.ts';
-import {
-  encodeFailure,
-  engineFailure,
-  readError,
-  readFailure,
-  retryAfterMsOf,
-  type Failure,
-} from '../state/failure.ts';
+import { encodeFailure, engineFailure, factsOf, readError, readFailure, type Failure } from '../state/failure.ts';
 import { isCancelledOrAborted } from '../state/aborted.ts';
 import { taskSlotOf } from '../state/layout.ts';
 import type { Observation } from './observation.ts';
 import { resultLimitOf, type ResultLimits } from './result-limit.ts';
 import type { RunState } from '../state/run-state.ts';
-import { forbiddenByApp, runsOnce } from '../state/runs-once.ts';
+import { runsOnce } from '../state/runs-once.ts';
 import { withAdded } from '../values/added-members.ts';
 import { poisonFailure, escalatesAfterDeath, shouldRetry } from './retry-policy.ts';
 import { hasEnded, isInFlight, readSlot, ticksAfter, type Moment, type Slot, type SlotState } from '../state/slots.ts';
@@ -211,7 +204,7 @@ function retried(
   if (!again.value) return undefined;
   const jitterFraction = retry.jitter ? hashFraction(`${context.run48}/${at}/${slot.attempt}`) : 1;
   const ownMs = backoffMs({ baseMs: retry.backoffMs, capMs: retry.maxBackoffMs }, retries + 1, jitterFraction);
-  const waitMs = Math.max(ownMs, Math.min(retryAfterMsOf(failure), retry.maxBackoffMs));
+  const waitMs = Math.max(ownMs, Math.min(factsOf(failure).retryAfterMs ?? 0, retry.maxBackoffMs));
   return { state: 'Scheduled', attempt: slot.attempt + 1, carried: false, atTicks: ticksAfter(context, waitMs) };
 }
 
@@ -228,9 +221,8 @@ function retryConditionFailure({ path }: TaskStep, failure: Failure, why: string
 function escalated(attempt: Attempt, failure: Failure, context: RecordContext): Outcome | undefined {
   const { step, slot } = attempt;
   const tries = { attempt: slot.attempt, retries: slot.attempt - slot.lost };
-  const { message } = readError(failure.exc);
-  // The error of a task that `onLost` has ended may name the signal that killed the whole worker.
-  const wasKilled = message.includes('SIGKILL') && !message.includes('retry.onLost is Fail');
+  // Celery names the signal only in its message. If `onLost` has ended the task, that signal killed the whole worker.
+  const wasKilled = readError(failure.exc).message.includes('SIGKILL') && factsOf(failure).forbiddenBy !== 'onLost';
   return wasKilled && escalatesAfterDeath(step.retry, tries) ? retried(attempt, poisonFailure, context) : undefined;
 }
 
@@ -240,7 +232,7 @@ function afterLostAttempt(attempt: Attempt, failure: Failure, context: RecordCon
   if (!mayTryAgain) return ended(step, 'Revoked', failure);
   const escalation = escalated(attempt, failure, context);
   if (escalation !== undefined) return escalation;
-  const isForbidden = runsOnce(step) || readError(failure.exc).message.includes(forbiddenByApp);
+  const isForbidden = runsOnce(step) || factsOf(failure).forbiddenBy === 'app';
   if (slot.lost >= limits.lostAttempts || isForbidden) return ended(step, 'Lost', failure);
   return { state: 'Waiting', lost: slot.lost + 1, attempt: slot.attempt + 1, carried: false };
 }

@@ -15,7 +15,7 @@ import { addressOfSignal } from '#core/runs/workflow/signals/signal.ts';
 import { isSignalUsed } from '#core/runs/workflow/signals/signal-use.ts';
 import { abortedSlot } from '#core/runs/workflow/state/aborted.ts';
 import type { SlotRecord, Discards } from '#core/runs/workflow/state/advance.ts';
-import { retryAfterMsOf, engineFailure, type Failure, encodeFailure } from '#core/runs/workflow/state/failure.ts';
+import { engineFailure, factsOf, type Failure, encodeFailure } from '#core/runs/workflow/state/failure.ts';
 import { positionsOf } from '#core/runs/workflow/state/map-instance.ts';
 import { type Pass, forEachSlotOfPasses } from '#core/runs/workflow/state/passes.ts';
 import { type Moment, slotStateAt, plainSlot, ticksAfter } from '#core/runs/workflow/state/slots.ts';
@@ -64,7 +64,11 @@ function testRetry(context: PassContext, pass: Pass, policy: RetryPolicy): SlotR
   if (!again.value) return endLoop(context, pass);
   const jitterFraction = policy.jitter ? hashFraction(`${context.run48}/${testSlot}`) : 1;
   const ownMs = backoffMs({ baseMs: policy.backoffMs, capMs: policy.maxBackoffMs }, nth + 1, jitterFraction);
-  return scheduleNextPass(context, pass, Math.max(ownMs, Math.min(retryAfterMsOf(failure), policy.maxBackoffMs)));
+  return scheduleNextPass(
+    context,
+    pass,
+    Math.max(ownMs, Math.min(factsOf(failure).retryAfterMs ?? 0, policy.maxBackoffMs)),
+  );
 }
 
 function endLoop({ nowTicks }: PassContext, { testSlot }: Pass): SlotRecord {

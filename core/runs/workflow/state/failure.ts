@@ -7,6 +7,7 @@ import { entries } from '#core/base/json-span.ts';
 import { nullText, parseJson, stringifyJson, type JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
 import { strictJson } from '#core/base/python-json.ts';
+import { factFields, type ErrorFacts } from '#core/celery/results/exception.ts';
 import { messageFromTraceback } from '#core/celery/results/python-message.ts';
 import { decodeString } from '#core/celery/signature.ts';
 import type { RetainedText } from './unfetched-texts.ts';
@@ -66,6 +67,10 @@ export function engineFailure(type: FailureType | 'Cancelled', own: string, quot
   return { exc: engineError(type, own + quoted, quoted === '' ? undefined : own), traceback: nullText };
 }
 
+export function withFacts(failure: Failure, facts: ErrorFacts): Failure {
+  return { ...failure, exc: excOf({ ...readError(failure.exc), ...facts }) };
+}
+
 /** Whether the engine reported this failure. Then no worker stored it under the task's id. */
 export function isEngineFailure(failure: Failure): boolean {
   const value = parseOrText(failure.exc);
@@ -76,15 +81,15 @@ function engineError(type: string, message: string, own?: string): JsonText {
   return excOf({ type, module: engineModule, message, ...defined({ own }) });
 }
 
-function excOf({ type, module, message, bases, own, raised, retryAfterMs }: ParsedError): JsonText {
+function excOf({ type, module, message, bases, own, raised, ...facts }: ParsedError): JsonText {
   // Undefined fields are left out.
-  const added = { exc_bases: bases, exc_own: own, exc_raised: raised, exc_retry_after_ms: retryAfterMs };
+  const added = { exc_bases: bases, exc_own: own, exc_raised: raised, ...factFields(facts) };
   return stringifyJson({ exc_type: type, exc_message: [message], exc_module: module, ...added });
 }
 
 /** Limits the size of every part, because a class may have any name, and any number of base classes. */
 function shortened(exc: JsonText): ParsedError {
-  const { bases, own, raised, retryAfterMs, ...error } = readError(exc);
+  const { bases, own, raised, retryAfterMs, forbiddenBy, missingValue, ...error } = readError(exc);
   return {
     ...shortenedParts(error),
     ...defined({
@@ -92,6 +97,8 @@ function shortened(exc: JsonText): ParsedError {
       own: own && truncateText(own, limits.shownErrorCharacters),
       raised: raised && shortenedParts(raised),
       retryAfterMs,
+      forbiddenBy,
+      missingValue: missingValue && truncateText(missingValue, limits.shownErrorCharacters),
     }),
   };
 }
@@ -121,10 +128,9 @@ export interface ErrorParts {
   readonly message: string;
 }
 
-export interface ParsedError extends ErrorParts {
+export interface ParsedError extends ErrorParts, ErrorFacts {
   /** What the task raised, if that could not be pickled, and so Celery has stored another exception. */
   readonly raised?: ErrorParts;
-  readonly retryAfterMs?: number;
   /** The names of its base classes, if the worker sent them. */
   readonly bases?: readonly string[];
   /** The message without the parts of a task's error that the engine quotes in it. */
@@ -147,17 +153,33 @@ export function readError(exc: JsonText): ParsedError {
     ...(Array.isArray(bases) ? { bases: bases.filter((each) => typeof each === 'string') } : {}),
     ...(typeof own === 'string' ? { own } : {}),
     ...raisedIn(value as Fields),
-    ...waitIn(value as Fields),
+    ...factsIn(value as Fields),
   };
 }
 
-function waitIn({ exc_retry_after_ms: ms }: Fields): Pick<ParsedError, 'retryAfterMs'> {
-  return typeof ms === 'number' && ms > 0 ? { retryAfterMs: ms } : {};
+function factsIn({ exc_retry_after_ms: ms, exc_forbidden_by: by, exc_missing_value: url }: Fields): ErrorFacts {
+  return {
+    ...(typeof ms === 'number' && ms > 0 && { retryAfterMs: ms }),
+    ...((by === 'onLost' || by === 'app') && { forbiddenBy: by }),
+    ...(typeof url === 'string' && { missingValue: url }),
+  };
 }
 
-/** The wait that the Retry-After of the task's error asks for, or 0. */
-export function retryAfterMsOf({ exc }: Failure): number {
-  return readError(exc).retryAfterMs ?? 0;
+export function factsOf({ exc }: Failure): ErrorFacts {
+  const error = readError(exc);
+  return { ...factsInWording(error), ...error };
+}
+
+/**
+ * Workers of 0.11.0 and earlier state these facts only in the message. Their results, up to format 11, may still wait in
+ * Redis, so this reader stays as long as that format. No current message needs to keep these words.
+ */
+function factsInWording({ type, message }: ErrorParts): ErrorFacts {
+  if (message.includes('retry.onLost is Fail')) return { forbiddenBy: 'onLost' };
+  if (message.includes('because acks_late or reject_on_worker_lost is False')) return { forbiddenBy: 'app' };
+  const missing =
+    type === 'ValueUnavailable' && / is in (\S+), and .*(?:not there any more|changed there)/.exec(message);
+  return missing ? defined({ missingValue: missing[1] }) : {};
 }
 
 function raisedIn({ exc_raised: raised }: Fields): Pick<ParsedError, 'raised'> {
