@@ -141,7 +141,7 @@ def _as_it_is(value: Any) -> Any:
 
 
 def _ending_of(error: BaseException) -> tuple[str, BaseException | None]:
-    from arpeggio_launcher.endings.ending import REPLACED_BY
+    from arpeggio_launcher.ending import REPLACED_BY
 
     if isinstance(error, Retry):
         return 'Retried', error.exc

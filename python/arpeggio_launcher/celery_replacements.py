@@ -26,7 +26,7 @@ Some attributes of individual objects are set elsewhere:
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Iterator
+from typing import TYPE_CHECKING, Iterator, cast
 
 from celery.worker import control, strategy
 from redis import VERSION as REDIS_VERSION
@@ -51,17 +51,19 @@ from .dead_letters.unknown_task import name_pool_in_result
 from .endings.escaped_errors import end_whatever_escapes
 from .endings.final_hooks import BEFORE_SUCCESS_HOOKS
 from .endings.partial_reads import finish_partial_read, resume_partial_read, stop_if_postponed, stop_unless_reading
-from .endings.raised_errors import describe_for_main_process
 from .endings.watched_request import conclude_before_terminating
 from .errbacks import call_with_own_exception
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
+from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import RemoteControl
 from .full_redis import refused_calls
 from .full_redis.time_limits import apply_with_gevent_limit
 from .large_values.arguments import restore_task_names, retry_with_values
 from .large_values.results import mark_reference
 from .large_values.streamed_lists import replace_with_streams
+from .on_redis.intake import RedisIntake
 from .on_redis.replacements import replacements_for_redis
+from .raised_errors import describe_for_main_process
 from .replacing import Replacement, Wrapper, change, rely_on, wrap
 from .request_placeholders import around_tasks
 from .request_placeholders.added_members import add_to_own_chord
@@ -71,12 +73,14 @@ from .results import base_classes, chord_members, ignored_results, refused_resul
 from .results.client_ids import track_failing_body
 from .settings.address_settings import hiding_user_names
 from .startup.child_processes import allow_children, end_with_parent
+from .task_layers import TaskLayers
 from .unique.merged_calls import add_primary_id
 from .unique.primary_calls import record_own_end
 from .user_app import worker_name
 from .worker_parts import WorkerParts
 
 if TYPE_CHECKING:
+    from .on_rabbitmq.keyed_intake import KeyedIntake
     from .on_rabbitmq.replacements import RabbitReplacements
 
 # The releases of Celery that store REVOKED for every id in a revoke command.
@@ -84,20 +88,23 @@ HAS_REVOKE = hasattr(control, '_revoke')
 
 
 class Replacements:
-    def __init__(self, parts: WorkerParts) -> None:
-        self._parts = parts
-        self._servers = ChangingServers(parts.pod, parts.servers, parts.locked_out)
+    def __init__(self, parts: WorkerParts, layers: TaskLayers) -> None:
+        self._parts, self._layers = parts, layers
+        self._servers = ChangingServers(parts.pod, parts.servers, parts.locked_out.record_refusal)
         self._revocations = OwnRevocations(parts.withdrawals)
         self._if_shared = parts.settings.other_apps.unless_own_backend
         self._rabbit: RabbitReplacements | None = None
         if parts.servers.is_rabbitmq:
             from .on_rabbitmq import replacements
 
-            self._rabbit = replacements.RabbitReplacements(parts, self._servers)
+            intake = cast('KeyedIntake', parts.intake)
+            self._rabbit = replacements.RabbitReplacements(
+                parts.servers.broker_url, self._servers, parts.in_flight, intake, parts.lease
+            )
 
     def __iter__(self) -> Iterator[Replacement]:
         yield from self._startup()
-        yield from self._rabbit or replacements_for_redis(self._parts)  # Step 1, and the acknowledgement in step 9.
+        yield from self._rabbit or self._on_redis()  # Step 1, and the acknowledgement in step 9.
         yield from self._receiving()  # Steps 2 to 4.
         yield from self._tracing()  # Step 5.
         yield from self._calls_of_tasks()  # Step 7.
@@ -115,6 +122,14 @@ class Replacements:
         """For a worker whose command has given it another name than `celery@POD`."""
         pod = self._parts.pod
         return partial(wrapper, pod) if pod.command_name != pod.node_name else None
+
+    def _on_redis(self) -> Iterator[Replacement]:
+        parts = self._parts
+        intake, entries = cast(RedisIntake, parts.intake), cast(EntriesOnRedis, parts.entries)
+        reconnect = parts.main_loop.reconnect_soon
+        return replacements_for_redis(
+            parts.pod, parts.servers, parts.in_flight, intake, entries, parts.loop_connection, reconnect
+        )
 
     def _startup(self) -> Iterator[Replacement]:
         parts = self._parts
@@ -204,7 +219,7 @@ class Replacements:
             )
 
     def _tracing(self) -> Iterator[Replacement]:
-        add_layers = partial(wrap_once, self._parts.layers.build_tracer)
+        add_layers = partial(wrap_once, self._layers.build_tracer)
         # Adds the layers of `task_layers.py`.
         yield wrap(
             'celery.app.trace:build_tracer(name, task, loader, hostname, store_errors, Info)',
@@ -532,7 +547,7 @@ class Replacements:
         # Ends a process whose CUDA context is dead, and lets it say whether its task is cleaning up.
         yield wrap(
             'celery.concurrency.asynpool:Worker.on_loop_start(self, pid)',
-            self._parts.replacement.exit_before_next_job,
+            partial(self._parts.replacement.exit_before_next_job, self._parts.dead_contexts.check_while_idle),
             self._parts.kill_times.answer_probes,
         )
         # Replaces locks that were held when the process forked.

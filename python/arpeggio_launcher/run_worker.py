@@ -52,6 +52,7 @@ from .spawned_processes import pass_on_launcher
 from .startup.devices import share_devices
 from .startup.image_check import refuse_release
 from .startup.native_threads import start_new_thread
+from .task_layers import TaskLayers
 from .unique.awaiting_calls import drop_headers
 from .user_app.app_routes import AppRoutes
 from .user_app.broadcast_queues import consume_broadcasts
@@ -90,7 +91,8 @@ def worker_in_pod(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, app_pat
     in_flight = open_in_flight_record(pod, servers)
     parts = WorkerParts(pod, servers, in_flight, guard)
     try:
-        replacements = list(Replacements(parts))
+        layers = TaskLayers(parts.arguments, parts)
+        replacements = list(Replacements(parts, layers))
         missing = missing_targets(replacements)
         if missing:
             refuse_release(f'has no {", ".join(missing)}, which Arpeggio needs')
@@ -98,7 +100,7 @@ def worker_in_pod(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, app_pat
         replace_all(replacements)
         parts.startup.await_cuda()
         parts.logs.begin()
-        _connect_signals(parts)
+        _connect_signals(parts, layers)
         if gpus:
             _follow_gpus(parts, gpus)
         signals.celeryd_after_setup.connect(functools.partial(pass_on_launcher, in_flight, app_path), weak=False)
@@ -123,7 +125,8 @@ def _await_gpu_check(pod: Pod, monitor: Lines | None) -> GpuWatch | None:
 
 def _follow_gpus(parts: WorkerParts, gpus: GpuWatch) -> None:
     parts.lease.gpu_report = gpus.report
-    signals.worker_ready.connect(lambda sender, **_: _start_thread(gpus.follow_for_ever, parts, sender), weak=False)
+    follow = functools.partial(gpus.follow_for_ever, parts.lease.instructions, parts.record.gpu_samples)
+    signals.worker_ready.connect(lambda sender, **_: _start_thread(follow, sender), weak=False)
 
 
 def _run_celery() -> Any:
@@ -145,14 +148,14 @@ def command_of(pod: Pod, argv: list[str]) -> list[str]:
     return ['celery', *argv[:end], *ours, '--without-gossip', *argv[end:]]
 
 
-def _connect_signals(parts: WorkerParts) -> None:
+def _connect_signals(parts: WorkerParts, layers: TaskLayers) -> None:
     signals.import_modules.connect(parts.settings.put_into_app, weak=False)  # before the result store is made
     signals.celeryd_init.connect(functools.partial(follow_real_type, parts.pod), weak=False)
     signals.celeryd_init.connect(parts.settings.put, weak=False)
     signals.celeryd_init.connect(parts.catch_up.install, weak=False)
     # These two come after the application's own settings, and before the first lease renewal.
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
-    signals.worker_init.connect(functools.partial(_prepare_worker, parts), weak=False)
+    signals.worker_init.connect(functools.partial(_prepare_worker, parts, layers), weak=False)
     signals.worker_init.connect(parts.startup.processes.watch, weak=False)
     signals.worker_init.connect(accept_operator_commands, weak=False)
     signals.worker_init.connect(parts.full_redis.record_consumer_thread, weak=False)
@@ -181,7 +184,7 @@ def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> N
             parts.lease.command = describe_command(sender.app, parts.pod, parts.pod.command_options)
         routes = AppRoutes(sender.app)
         routes.show_to_inspect()
-        AppReport(parts, sender.app, routes).start()
+        AppReport(parts.pod, parts.servers, parts.in_flight.client, sender.app, routes).start()
         settings = parts.settings
         parts.lease.concerns = concerns_of(sender, settings, parts.pod, routes)
         notices = notices_of(sender.app, parts.pod, settings.differing, settings.own_acks_late)
@@ -191,14 +194,14 @@ def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> N
         log(f'the settings of the application could not be checked: {error!r}')
 
 
-def _prepare_worker(parts: WorkerParts, sender: WorkController, **_: object) -> None:
+def _prepare_worker(parts: WorkerParts, layers: TaskLayers, sender: WorkController, **_: object) -> None:
     sender.purge = False  # A pod would delete the task for which it was started.
     parts.intake.rate_limits.take_over(sender, int(sender.app.conf.worker_prefetch_multiplier or 0))
-    parts.layers.install(sender.app)
+    layers.install(sender.app)
     for task in sender.app.tasks.values():
-        parts.layers.apply_around_run(task, sender.app)
+        layers.apply_around_run(task, sender.app)
     # Connected only now, this runs after the app's own receivers, which may register tasks or wrap their `__call__`.
-    signals.celeryd_after_setup.connect(lambda **_: parts.layers.apply_to_all(sender.app), weak=False)
+    signals.celeryd_after_setup.connect(lambda **_: layers.apply_to_all(sender.app), weak=False)
     signals.celeryd_after_setup.connect(lambda **_: parts.final_hooks.watch_successes(sender.app), weak=False)
     parts.send_canvases(sender.app)
     if parts.ejection:  # The pod may have been ejected before this worker started.
@@ -229,7 +232,9 @@ def _go_online(parts: WorkerParts, sender: Consumer, **_: object) -> None:
         _start_thread(parts.ejection.report_for_ever)
     _start_thread(parts.schedule.release_for_ever, DueSender(sender.app).send if parts.servers.is_rabbitmq else None)
     parts.main_loop.consumer = sender
-    _start_thread(StallWatch(parts).watch_for_ever)
+    waits = parts.full_redis.waits
+    stalls = StallWatch(parts.pod, parts.main_loop, parts.intake, parts.schedule, waits, parts.in_flight.client)
+    _start_thread(stalls.watch_for_ever)
     if parts.pod.pool_type in ('gevent', 'eventlet'):
         start_new_thread(parts.lease.extend_while_greenlets_lag, (parts.servers.connect_to_in_flight_store(),))
 

@@ -24,6 +24,7 @@ from .liveness.hang_guard import HangGuard
 from .pod import Pod
 from .replacing import replace_all
 from .startup.devices import share_devices
+from .task_layers import TaskLayers
 from .unique.awaiting_calls import drop_headers
 from .worker_parts import WorkerParts
 
@@ -60,34 +61,37 @@ def enter_process(start: int, app_name: str) -> None:
     servers = Servers(pod, os.environ)
     in_flight = InFlightRecord(servers.connect_to_in_flight_store(), servers.broker_prefix, pod, start, about='')
     parts = WorkerParts(pod, servers, in_flight, HangGuard(0))
-    replace_all(list(Replacements(parts)))
+    layers = TaskLayers(parts.arguments, parts)
+    replace_all(list(Replacements(parts, layers)))
     parts.logs.join()
     apps: list[Celery] = []
     share_devices(pod)
-    signals.import_modules.connect(functools.partial(_find_apps, parts, app_name, apps), weak=False)
-    signals.worker_process_init.connect(functools.partial(_prepare_tasks, parts, apps), weak=False)
+    signals.import_modules.connect(functools.partial(_find_apps, parts, layers, app_name, apps), weak=False)
+    signals.worker_process_init.connect(functools.partial(_prepare_tasks, parts, layers, apps), weak=False)
     signals.before_task_publish.connect(parts.record.open_parts.mark_sent, weak=False)
     signals.before_task_publish.connect(drop_headers, weak=False)
 
 
-def _find_apps(parts: WorkerParts, app_name: str, apps: list[Celery], sender: Celery, **_: object) -> None:
+def _find_apps(
+    parts: WorkerParts, layers: TaskLayers, app_name: str, apps: list[Celery], sender: Celery, **_: object
+) -> None:
     """The tasks belong to a copy of the worker's app. The app that their module creates on import sends tasks too."""
     if not apps:
         apps.append(sender)
         apps.append(find_app(app_name))
         parts.settings.other_apps.pool_app = apps[-1]
-        parts.layers.install(sender)
+        layers.install(sender)
     for app in apps:
         parts.settings.put(app.conf)
 
 
-def _prepare_tasks(parts: WorkerParts, apps: list[Celery], **_: object) -> None:
+def _prepare_tasks(parts: WorkerParts, layers: TaskLayers, apps: list[Celery], **_: object) -> None:
     for each in apps:
         parts.settings.put(each.conf)  # The application's modules may have changed them.
         parts.send_canvases(each)
     app = apps[0]
-    parts.layers.install(app)  # They may also have replaced `build_tracer`.
-    parts.layers.apply_to_all(app)
+    layers.install(app)  # They may also have replaced `build_tracer`.
+    layers.apply_to_all(app)
     for name, task in app.tasks.items():
         # Through the module, where Sentry has put its own function by now.
         task.__trace__ = trace.build_tracer(name, task, app.loader, parts.pod.node_name, app=app)

@@ -156,9 +156,11 @@ class TaskLayers:
         task.arpeggio_has_run_layers = True
         self._await_coroutines(task, app)  # Innermost, so that every layer sees a value or an exception.
         if self._parts:
-            self._parts.buffers.adopt_if_batched(task, self._parts)
+            self._parts.buffers.adopt_if_batched(task)
         if is_batch_task(task):
-            task.arpeggio_shared_runs = SharedRuns(task, self._arguments, self._parts)
+            task.arpeggio_shared_runs = SharedRuns(
+                task, self._arguments, self._parts.of_batches if self._parts else None
+            )
             if task.arpeggio_shared_runs.blocking_class:
                 own_call_classes[task.name] = task.arpeggio_shared_runs.blocking_class
         inner = self.around_function()

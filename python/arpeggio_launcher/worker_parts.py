@@ -1,11 +1,13 @@
 """Constructs the launcher's components for one worker and wires them together.
 
-`run_worker.py` creates one `WorkerParts`, and `celery_replacements.py` and `task_layers.py` call its parts.
+`run_worker.py` creates one `WorkerParts`, and `celery_replacements.py` and `task_layers.py` call its parts. No part
+gets the whole: each receives what it calls as parameters.
 """
 
 from __future__ import annotations
 
 import contextlib
+import functools
 import os
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
@@ -23,7 +25,10 @@ from .attempts.stopping import StoredTerminations, Withdrawals
 from .batching.batch_results import BatchResults
 from .batching.batcher import Batcher
 from .batching.buffers import Buffers
+from .batching.call_marks import CallMarks
+from .batching.outcomes import Outcomes
 from .batching.overlap import Overlap
+from .batching.shared_runs import JobParts
 from .connections.refused_writes import refused_writes
 from .connections.servers import Servers
 from .consuming.in_flight_record import InFlightRecord
@@ -69,7 +74,6 @@ from .startup.hooks import StartupHooks
 from .startup.image_check import refuse_release
 from .stop_notice import StopNotice
 from .suspects.isolation import Isolation
-from .task_layers import TaskLayers
 from .unique.merged_calls import MergedCalls
 from .unique.primary_calls import PrimaryCalls
 from .worker_driven_runs.one_trip_steps import OneTripSteps
@@ -90,7 +94,7 @@ class WorkerParts:
         self.loop_connection = LoopConnection()
         self.settings = AppSettings(pod, servers, in_flight.name)
         self.second_store = SecondResultStore(pod, servers, self.settings.of_results)
-        self.full_redis = FullRedis(servers, in_flight, pod.pool_type)
+        self.full_redis = FullRedis(servers, in_flight.client, in_flight.messages_key, pod.pool_type)
         refused_writes.sleep = self.full_redis.waits.sleep
         self.locked_out = LockedOut()
         self.stop_notice = StopNotice(in_flight)
@@ -104,11 +108,10 @@ class WorkerParts:
             Claims(servers.connect_to_results(), servers.results_prefix),
             OneTripSteps(servers, in_flight.client, self.one_trip),
         )
-        self.merged_calls = MergedCalls(self.primary_calls, self.canvas_steps)
+        self.merged_calls = MergedCalls(self.primary_calls, self.canvas_steps.claim_success)
         self.arguments = LargeArguments(
             self.values, results_reader(servers.connect_to_results(), servers.results_prefix)
         )
-        self.layers = TaskLayers(self.arguments, self)
         self.screening = Screening(in_flight, self.primary_calls, self.canvas_steps)
         self.schedule = Schedule(in_flight, pod.queues)
         self.entries = (
@@ -119,7 +122,8 @@ class WorkerParts:
         self.prepared = PreparedSending(
             self.sending, None if servers.is_rabbitmq else in_flight.client, self.canvas_steps
         )
-        instructions, isolation = Instructions(), Isolation(in_flight)
+        instructions = Instructions()
+        isolation = Isolation(in_flight.client, in_flight.prefix, lambda: in_flight.is_freeing_slots)
         self.throttle = Throttle(in_flight, instructions)
         if servers.is_rabbitmq:
             try:  # Pods on Redis do not pay for compiling these modules.
@@ -156,9 +160,26 @@ class WorkerParts:
         )
         self.requests = RequestHook(self.conclusion, guard.on_request)
         self.withdrawals = Withdrawals(in_flight, instructions)
-        self.buffers = Buffers(self.intake)
-        self.batcher = Batcher(self)
-        self.batch_results = BatchResults(self)
+        self.batcher = Batcher(pod, self.intake, CallMarks(in_flight), self.attempts, self.logs)
+        self.overlap = Overlap(pod, self.intake, in_flight, self.arguments, self.large_results)
+        self.catch_up = CatchUp(pod, in_flight, self.schedule)
+        self.terminations = StoredTerminations(self.schedule)
+        self.startup = StartupHooks(pod)
+        self.replacement = ProcessReplacement(pod, self.intake, in_flight, self.stop_notice, self.close)
+        self.dead_contexts = DeadContexts(self.replacement, self.startup.cuda)
+        outcomes = functools.partial(Outcomes, self.stop_notice, self.canvas_steps, self.arguments, self.primary_calls)
+        self.buffers = Buffers(self.intake, outcomes, self.dead_contexts.check_after_tracer)
+        self.of_batches = JobParts(
+            pod,
+            self.intake,
+            self.throttle,
+            self.logs.capture,
+            BatchResults(pod, self.one_trip),
+            self.final_hooks,
+            self.dead_contexts,
+            self.replacement,
+            self.full_redis.waits.restart_limits,
+        )
         self.admission = Admission(
             pod.slots,
             in_flight,
@@ -173,13 +194,10 @@ class WorkerParts:
             EndedSteps(servers.connect_to_results(), servers.results_prefix),
             self.throttle,
         )
-        self.overlap = Overlap(self)
-        self.catch_up = CatchUp(pod, in_flight, self.schedule)
-        self.terminations = StoredTerminations(self.schedule)
-        self.startup = StartupHooks(pod)
-        self.replacement = ProcessReplacement(self)
-        self.dead_contexts = DeadContexts(self.replacement, self.startup.cuda)
-        self.kill_times = KillTimes(self)
+        stopping, on_stopped = self.conclusion.stopping, self.conclusion.on_code_stopped
+        self.kill_times = KillTimes(
+            pod, self.intake, in_flight, self.withdrawals, self.replacement, stopping, on_stopped
+        )
         self.lost_attempts = self.conclusion.lost_attempts = self._follow_servers(instructions)
         self.intake.slots = lambda: (
             0

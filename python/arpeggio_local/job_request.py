@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, cast
 
 from celery import Celery, Task
 from celery.worker.request import Request
@@ -12,12 +12,24 @@ from kombu.serialization import prepare_accept_content
 from kombu.utils.imports import symbol_by_name
 from kombu.utils.json import loads
 
+from arpeggio_launcher.consuming.call_state import CallState, state_of
 from arpeggio_launcher.large_values.arguments import restore_task_names
 
 from .engine_time import to_real_time
 from .transport import open_connection
 
 HOSTNAME = 'celery@arpeggio'
+
+
+class JobState(CallState):
+    job: dict[str, Any]
+    is_requeued = False
+    # In full. A pool's attempt events have only its end.
+    traceback: str | None = None
+
+
+def job_state_of(request: Request) -> JobState:
+    return cast(JobState, state_of(request))
 
 
 class JobReader:
@@ -34,8 +46,7 @@ class JobReader:
         return self._named(message)
 
     def request_of(self, job: dict[str, Any], message: Message, task: Task) -> Request:
-        """The request's attribute `arpeggio_requeue` later says whether Celery has requeued the message."""
-        app = self._app
+        app, state = self._app, JobState()
         if 'task' not in message.headers:
             body, headers, decoded, utc = proto1_to_proto2(message, message.payload)
         elif 'args' in message.payload:
@@ -45,7 +56,7 @@ class JobReader:
         to_real_time(headers)
 
         def reject(_logger: object, _errors: object, requeue: bool) -> None:
-            request.arpeggio_requeue = requeue
+            state.is_requeued = requeue
 
         request = symbol_by_name(task.Request)(
             message,
@@ -58,7 +69,7 @@ class JobReader:
             decoded=decoded,
             utc=utc,
         )
-        request.arpeggio_job, request.arpeggio_requeue = job, False
+        state.job, request.arpeggio_state = job, state
         return request
 
 

@@ -13,8 +13,8 @@ from urllib.parse import urlsplit
 from celery import Task
 from celery.worker.request import Request
 
-from arpeggio_launcher.attempts.record import Attempt
-from arpeggio_launcher.endings.ending import Ending
+from arpeggio_launcher.consuming.attempt import Attempt
+from arpeggio_launcher.ending import Ending
 from arpeggio_launcher.endings.requeues import Requeues
 from arpeggio_launcher.large_values.results import LargeResults
 from arpeggio_launcher.large_values.store import StoreRefused, ValueStore
@@ -22,6 +22,7 @@ from arpeggio_launcher.shared_with_operator import GONE_VALUE
 from arpeggio_launcher.step_ids import record_id_of
 
 from . import link
+from .job_request import job_state_of
 
 
 class LocalRecord:
@@ -49,14 +50,13 @@ class NoInFlightRecord:
     has_stopped = False
 
     def queue_of(self, request: Request) -> str:
-        return str(request.arpeggio_job['queue'])
+        return str(job_state_of(request).job['queue'])
 
     def expect_settlement(self, *_: object, **__: object) -> None:
         pass
 
     def keep(self, request: Request, ending: Ending) -> None:
-        """Saves the full traceback. A pool's attempt events have only its end."""
-        request.arpeggio_traceback = ending.info and ending.info.traceback
+        job_state_of(request).traceback = ending.info.traceback if ending.info else None
 
 
 class LocalRequeues(Requeues):
@@ -69,7 +69,7 @@ class LocalRequeues(Requeues):
         return task.name in self._late_tasks
 
     def runs_if_last(self, request: Request, error: BaseException | None) -> int | None:
-        limit, runs = self._max_runs(request, error), int(request.arpeggio_job['requeues']) + 1
+        limit, runs = self._max_runs(request, error), int(job_state_of(request).job['requeues']) + 1
         return min(runs, limit) if limit is not None and runs >= limit else None
 
     def forget(self, request: Request) -> None:

@@ -10,11 +10,11 @@ from typing import Iterator
 from arpeggio_launcher.batching.calls import defer_postrun, skip_repeated_prerun
 from arpeggio_launcher.coroutines.late_writes import drop_if_late, refuse_if_late
 from arpeggio_launcher.coroutines.tasks import replacements_for_asyncio
-from arpeggio_launcher.endings.raised_errors import describe_for_main_process
 from arpeggio_launcher.errbacks import call_with_own_exception
 from arpeggio_launcher.large_values.arguments import retry_with_values
 from arpeggio_launcher.large_values.results import LargeResults, mark_reference
 from arpeggio_launcher.large_values.streamed_lists import replace_with_streams
+from arpeggio_launcher.raised_errors import describe_for_main_process
 from arpeggio_launcher.replacing import Replacement, wrap
 from arpeggio_launcher.request_placeholders.added_members import add_to_own_chord
 from arpeggio_launcher.request_placeholders.around_tasks import (

@@ -24,13 +24,13 @@ from kombu.utils.json import loads
 from arpeggio_launcher.attempts.observer import AttemptObserver
 from arpeggio_launcher.batching.batch_keys import batch_key_of
 from arpeggio_launcher.batching.running_batch import RunningBatch
-from arpeggio_launcher.consuming.call_state import state_of
+from arpeggio_launcher.consuming.call_state import begin_new_attempt
 from arpeggio_launcher.coroutines.receivers import await_receivers
 from arpeggio_launcher.endings.conclusion import Conclusion
-from arpeggio_launcher.endings.raised_errors import brief
 from arpeggio_launcher.endings.request_hook import RequestHook
 from arpeggio_launcher.large_values.arguments import LargeArguments
 from arpeggio_launcher.liveness.work_done import WorkDone
+from arpeggio_launcher.raised_errors import brief
 from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.step_ids import is_carrier_id, is_of_workflow, replaced_step_of
 from arpeggio_launcher.task_layers import TaskLayers
@@ -38,7 +38,7 @@ from arpeggio_launcher.user_app.batched_tasks import is_batch_task
 
 from . import link
 from .engine_time import seconds_of
-from .job_request import HOSTNAME, JobReader, fields_of
+from .job_request import HOSTNAME, JobReader, fields_of, job_state_of
 from .output import end_lines
 from .pool_parts import LocalLargeResults, LocalRecord, LocalRequeues, LocalValues, NoInFlightRecord, read_results
 from .replacements import replacements_for_runner
@@ -80,7 +80,7 @@ class Runner:
         else:
             self._execute(request, is_revoked=False)
         for each in (request, *others):
-            _report_end(each.arpeggio_job, each)
+            _report_end(each)
 
     def announce(self, job: dict[str, Any], outcome: dict[str, Any]) -> None:
         """Does what the main process of a worker does for a task whose process has died."""
@@ -95,7 +95,7 @@ class Runner:
             request.on_timeout(False, outcome['seconds'])
         else:
             request.on_failure(_info_of(WorkerLostError(f'Worker exited prematurely: {outcome["status"]}.')))
-        _report_end(job, request, traceback=outcome['traceback'])
+        _report_end(request, traceback=outcome['traceback'])
 
     def apply_async(self, trace_task: Callable[..., Any], args: tuple[Any, ...], **options: Any) -> None:
         """Celery's request calls this, because the runner acts as its pool."""
@@ -130,12 +130,12 @@ class Runner:
         elif not request.revoked():
             return True
         state.revoked.discard(request.id)
-        _report_end(request.arpeggio_job, request)
+        _report_end(request)
         return False
 
     def _join_batch(self, first: Request) -> list[Request]:
         """Takes the due calls that may share a batch with this one. Nothing waits for `batch_wait`."""
-        key, task, tag = batch_key_of(first), first.task, first.arpeggio_job['tag']
+        key, task, tag = batch_key_of(first), first.task, job_state_of(first).job['tag']
         others, may_share = [], key and not task.arpeggio_shared_runs.blocking_class
         for job in link.request('due', tag=tag, count=task.batch_size - 1) if may_share else ():
             try:
@@ -157,7 +157,7 @@ class Runner:
         batch = RunningBatch(requests, lambda _, calls: undecided.extend(calls))
         batch.submit(self, enforces_limits=True, wants_reprs=False)
         for request, has_run_hooks in undecided:
-            state_of(request).begin_again_alone(has_run_hooks=has_run_hooks)
+            begin_new_attempt(request, has_run_hooks=has_run_hooks)
             if has_run_hooks:
                 self._execute_batch([request], tag)
             else:
@@ -231,20 +231,20 @@ class Runner:
             state.revoked.discard(request.id)  # The command remembers it, for all processes.
 
 
-def _report_end(job: dict[str, Any], request: Request, traceback: str | None = None) -> None:
+def _report_end(request: Request, traceback: str | None = None) -> None:
     end_lines()
-    attempt = state_of(request).attempt
-    event = attempt.event if attempt else {'attempt': 'Returned'}
+    call = job_state_of(request)
+    event = call.attempt.event if call.attempt else {'attempt': 'Returned'}
     link.request(
         'end',
-        tag=job['tag'],
+        tag=call.job['tag'],
         id=request.id,
         task=_shown_name(request),
         isOfWorkflow=is_of_workflow(request.id, request.request_dict),
         state=event['attempt'],
         error=event.get('error'),
-        traceback=traceback or getattr(request, 'arpeggio_traceback', None),
-        requeue=request.arpeggio_requeue,
+        traceback=traceback or call.traceback,
+        requeue=call.is_requeued,
     )
 
 

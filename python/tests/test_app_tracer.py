@@ -33,7 +33,7 @@ def test_each_patch_of_celerys_build_tracer_by_arpeggio_or_a_library_runs_once(m
     task = app.task(name='work', shared=False, lazy=False)(work)
     layers = TaskLayers(Mock(), None)
     layers.build_tracer = recording(calls, 'launcher')
-    request.addfinalizer(replace_all(list(Replacements._tracing(Mock(_parts=Mock(layers=layers))))))
+    request.addfinalizer(replace_all(list(Replacements._tracing(Mock(_layers=layers)))))
     for name in patches:
         inner = trace.build_tracer if name == 'wraps' else lambda *_, **__: None
         trace.build_tracer = lambda *args, _name=name, _inner=inner, **options: recording(calls, _name)(

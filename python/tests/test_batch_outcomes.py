@@ -7,7 +7,7 @@ import pytest
 from celery.exceptions import Reject
 
 from arpeggio_launcher.batching.outcomes import Outcomes
-from arpeggio_launcher.endings.ending import ending_by
+from arpeggio_launcher.ending import ending_by
 
 
 @pytest.mark.parametrize(('deadline', 'expected'), [('soon', 'Requeued'), (None, None)])
@@ -22,8 +22,7 @@ def test_a_celery_batches_task_that_raises_reject_requeues_unfinished_calls_only
 
     task = SimpleNamespace(name='embed', backend=Mock())
     requests = [SimpleNamespace(id=each, args=(), kwargs={}, request_dict={'id': each}) for each in ('done', 'open')]
-    parts = Mock(**{'stop_notice.deadline.return_value': deadline})
-    of_task = Outcomes(parts, task)
+    of_task = Outcomes(Mock(deadline=lambda: deadline), Mock(), Mock(), Mock(), task)
     outcomes = pickle.loads(pickle.dumps(of_task.observe(requests, trace)))
 
     assert [failure and ending_by(failure, was_traced=True).state for _, failure in outcomes] == [None, expected]

@@ -2,7 +2,7 @@ from unittest.mock import Mock
 
 from arpeggio_launcher import shared_with_operator as shared
 from arpeggio_launcher.attempts.batches import Batches
-from arpeggio_launcher.attempts.record import Attempt
+from arpeggio_launcher.consuming.attempt import Attempt
 from arpeggio_launcher.pod import Pod
 
 LATER_MS = 2**50

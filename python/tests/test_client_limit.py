@@ -19,8 +19,8 @@ class RefusedConnection(redis.Connection):
 def test_the_heartbeat_gets_an_already_open_connection_after_redis_has_refused_a_new_one():
     pool = redis.ConnectionPool(RefusedConnection)
     client = SimpleNamespace(connection_pool=pool)
-    servers = Mock(broker_url='redis://', results_prefix='', connect_to_results=lambda: client)
-    full = FullRedis(servers, SimpleNamespace(client=client, prefix=''), 'prefork')
+    servers = Mock(broker_url='redis://', broker_prefix='', results_prefix='', connect_to_results=lambda: client)
+    full = FullRedis(servers, client, '', 'prefork')
     opened = pool.make_connection()
     opened._sock = Mock()
     pool._available_connections += [opened, pool.make_connection()]

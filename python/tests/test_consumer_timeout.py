@@ -16,8 +16,8 @@ CLOSED = 'PRECONDITION_FAILED - delivery acknowledgement on channel 1 timed out.
 
 def patched(intake: KeyedIntake, method: str) -> Callable[..., None]:
     """The channel's method with the launcher's patch, so that a missing patch fails the test."""
-    parts = MagicMock(intake=intake, servers=MagicMock(broker_url='amqp://rabbitmq'))
-    patches = {each.target: each.make for each in RabbitReplacements(parts, MagicMock())}
+    replacements = RabbitReplacements('amqp://rabbitmq', MagicMock(), MagicMock(), intake, MagicMock())
+    patches = {each.target: each.make for each in replacements}
     return patches[f'kombu.transport.pyamqp:Channel.{method}'](getattr(Channel, method))
 
 

@@ -8,8 +8,8 @@ from urllib.error import HTTPError, URLError
 import pytest
 from celery.exceptions import Retry
 
-from arpeggio_launcher.endings.ending import ending_by
-from arpeggio_launcher.endings.raised_errors import brief
+from arpeggio_launcher.ending import ending_by
+from arpeggio_launcher.raised_errors import brief
 
 NOON = datetime(2030, 1, 1, 12, tzinfo=timezone.utc)
 

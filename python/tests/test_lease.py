@@ -7,8 +7,8 @@ from celery.worker import state
 
 from arpeggio_launcher.consuming.batch_load import BatchLoad
 from arpeggio_launcher.consuming.call_state import state_of
+from arpeggio_launcher.ending import Ending
 from arpeggio_launcher.endings.conclusion import Conclusion
-from arpeggio_launcher.endings.ending import Ending
 from arpeggio_launcher.liveness.lease import Lease
 from arpeggio_launcher.liveness.reachability import Reachability
 from arpeggio_launcher.liveness.work_done import WorkDone
@@ -22,8 +22,9 @@ def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stoppe
     )
     conclusion = Conclusion(Mock(), Mock(), Mock(), Mock(), work)
     ending = Ending('Stopped', {}, is_early=True)
-    request = Mock(acknowledged=acknowledged, arpeggio_ending=ending, delivery_info={}, request_dict={})
+    request = Mock(acknowledged=acknowledged, delivery_info={}, request_dict={})
     state_of(request).runs_code = True
+    state_of(request).end(ending)
 
     def reported():
         report = json.loads(lease._report())
@@ -37,7 +38,7 @@ def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stoppe
 
 
 def test_a_worker_reports_a_batch_of_single_calls_as_one_running_task_and_the_time_that_they_share(monkeypatch):
-    requests = [Mock(arpeggio_ending=None, request_dict={}, time_start=98.0) for _ in range(4)]
+    requests = [Mock(request_dict={}, time_start=98.0) for _ in range(4)]
     for index, request in enumerate(requests):
         state_of(request).batch_key = 'key'
         state_of(request).join_batch(index, 4)

@@ -18,8 +18,6 @@ class Batch:
     def __init__(self, task, headers):
         self.task, self.request_dict, self.delivery_info = task, {BATCH_HEADER: task.name, **headers}, {}
 
-    arpeggio_has_ended = False
-
     def on_accepted(self):
         state_of(self).overlap.on_start(self)
 
@@ -30,8 +28,8 @@ class Batch:
 @pytest.fixture
 def worker():
     """A worker whose latest batch was short. `pass_time` runs its timers once."""
-    timers, parts = [], MagicMock(pod=SimpleNamespace(slots=1, keeps_result_store=False))
-    overlap, celery_worker = Overlap(parts), Mock()
+    timers, pod = [], SimpleNamespace(slots=1, keeps_result_store=False)
+    overlap, celery_worker = Overlap(pod, MagicMock(), Mock(), Mock(), Mock()), Mock()
     celery_worker.consumer.timer.call_after = lambda _, call, args: timers.append((call, args))
 
     app = Celery(set_as_current=False)

@@ -7,7 +7,7 @@ from celery import Celery
 from celery.app.task import Context
 from redis import ConnectionError
 
-from arpeggio_launcher.endings.ending import Ending
+from arpeggio_launcher.ending import Ending
 from arpeggio_launcher.unique.primary_calls import PrimaryCalls
 
 HEADERS = {'id': 'one', 'arpeggio_unique': 'abc celery'}

@@ -1,7 +1,8 @@
 import time
 from unittest.mock import MagicMock
 
-from arpeggio_launcher.attempts.record import Attempt, Record
+from arpeggio_launcher.attempts.record import Record
+from arpeggio_launcher.consuming.attempt import Attempt
 from arpeggio_launcher.pod import Pod
 from arpeggio_launcher.shared_with_operator import PART_RAN_SUFFIX
 

@@ -9,6 +9,7 @@ from redis.connection import DefaultParser
 from arpeggio_launcher.connections.redis_errors import is_refusal, is_temporary_refusal
 from arpeggio_launcher.connections.refused_writes import RefusedWrites
 from arpeggio_launcher.consuming import refused_consumer
+from arpeggio_launcher.context_state import edit_state
 from arpeggio_launcher.results import refused_results
 from arpeggio_launcher.results.refused_results import repeat_chord_command
 from arpeggio_launcher.results.step_claims import GRANTED, SUCCEEDED, CanvasStep, Claims
@@ -88,7 +89,8 @@ def test_a_command_that_the_redis_backend_rejects_is_retried_for_the_keys_of_a_c
     [(NO_REPLICAS, False, True), ('WRONGTYPE Operation', False, False), ('WRONGTYPE Operation', True, True)],
 )
 def test_a_running_task_that_reads_a_result_gets_only_persistent_redis_errors(monkeypatch, reply, has_returned, waits):
-    task = SimpleNamespace(request={'arpeggio_has_returned': has_returned})
+    task = SimpleNamespace(request=SimpleNamespace())
+    edit_state(task.request).has_returned = has_returned
     monkeypatch.setattr(refused_results, 'current_task', task, raising=False)
     get, backend = MagicMock(side_effect=[parsed(reply), 'state']), SimpleNamespace(task_keyprefix=b'meta-')
     with contextlib.nullcontext() if waits else pytest.raises(exceptions.ResponseError):

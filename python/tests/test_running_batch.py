@@ -24,7 +24,6 @@ def task():
 
 def request_of(task):
     request = Mock(task=task, time_limits=(None, None), _payload=(0, 0, None))
-    request.arpeggio_has_ended, request.arpeggio_stopped_as = False, None
     request.arpeggio_conclusion.final_hooks = None
     return request
 
@@ -66,7 +65,7 @@ def test_a_call_does_not_run_again_if_its_job_ends_while_another_thread_collects
 def test_the_running_call_does_not_fail_if_the_worker_ends_the_job(job, cause, monkeypatch):
     job.journal.add('stage', [1], 0.0)
     if cause == 'cancel':
-        job.requests[0].arpeggio_stopped_as = 'Requeued'
+        state_of(job.requests[0]).stop_as('Requeued')
     else:
         monkeypatch.setattr(state, 'should_terminate', 1)
     job.error_callback(SimpleNamespace(exception=SystemExit()))
@@ -76,7 +75,7 @@ def test_the_running_call_does_not_fail_if_the_worker_ends_the_job(job, cause, m
 
 @pytest.mark.parametrize(('last', 'size'), [('Returned', 2), ('Raised', 64)])
 def test_a_small_batch_that_times_out_reduces_the_size_only_if_its_calls_succeed_alone(task, last, size):
-    batcher, requests = Batcher(Mock()), [request_of(task) for _ in range(4)]
+    batcher, requests = Batcher(*[Mock()] * 5), [request_of(task) for _ in range(4)]
     batcher._on_end(Mock(requests=requests, began_at=0.0, has_timed_out=True), [])
     for request, end in zip(requests, ['Returned'] * 3 + [last]):
         state_of(request).attempt = SimpleNamespace(event={'attempt': end})

@@ -25,10 +25,12 @@ class Worker:
         self.main_loop.bytes_transferred = lambda: self.transferred
         self.pod = SimpleNamespace(options={}, pool_type='prefork', slots=1)
         self.schedule = SimpleNamespace(offered=0)
-        self.intake = self.waits = self.full_redis = self
         self.transferred, self.has_work, self.last_fetch, self.do_servers_answer = 0, False, None, True
         monkeypatch.setattr(stall_watch.StallWatch, '_do_servers_answer', lambda _: self.do_servers_answer)
         monkeypatch.setattr(stall_watch, '_exit', self.exit)
+
+    def watch(self):
+        return stall_watch.StallWatch(self.pod, self.main_loop, self, self.schedule, self, None)
 
     def exit(self, _sentence):
         raise Restarted
@@ -121,7 +123,7 @@ def starts(worker):
 )
 def test_a_stalled_worker_reconnects_first_and_restarts_only_if_it_runs_no_task(monkeypatch, facts, actions):
     worker = Worker(monkeypatch)
-    watch = stall_watch.StallWatch(worker)
+    watch = worker.watch()
     try:
         for _ in range(13):
             for fact in facts:
@@ -135,7 +137,7 @@ def test_a_stalled_worker_reconnects_first_and_restarts_only_if_it_runs_no_task(
 def test_a_worker_that_reconnects_after_a_broker_outage_gets_a_fresh_stall_timeout(monkeypatch):
     worker = Worker(monkeypatch)
     has_outage(worker)
-    watch = stall_watch.StallWatch(worker)
+    watch = worker.watch()
     for _ in range(6):
         watch.check()
     worker.main_loop.consumer.connection = object()

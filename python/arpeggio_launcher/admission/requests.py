@@ -30,10 +30,10 @@ from ..consuming.intake import Intake
 from ..consuming.running_tasks import is_batched
 from ..consuming.throttle import Throttle
 from ..dead_letters.writer import encode_dead_letter, keep_dead_letter, message_in
-from ..endings.ending import Ending
-from ..endings.raised_errors import brief
+from ..ending import Ending
 from ..endings.request_hook import RequestHook
 from ..pod_status import log
+from ..raised_errors import brief
 from ..suspects.causes import lost_workers_in, read_cause
 from ..suspects.isolation import Isolation
 from ..suspects.losses import PoisonMessage, deaths_in, why_not_run
@@ -157,11 +157,11 @@ class Admission:
     def _may_run_without_redis(self, worker: WorkController, request: Request, error: Exception) -> bool:
         """A task waits if it or another task here is a suspect: nobody could tell later which one killed the worker."""
         headers, isolation = request.message.headers or {}, self.isolation
-        has_waited = hasattr(request, 'arpeggio_has_waited')
+        call = state_of(request)
         is_marked = shared.SUSPECT_HEADER in headers or why_not_run(headers)
-        if has_waited or is_marked or isolation.running or isolation.waiting:
-            if not hasattr(request, 'arpeggio_has_logged_wait'):
-                request.arpeggio_has_logged_wait = True
+        if call.has_waited or is_marked or isolation.running or isolation.waiting:
+            if not call.has_logged_wait:
+                call.has_logged_wait = True
                 why = 'a task on this worker is suspected of having crashed an earlier worker'
                 log(f'{request.name}[{request.id}] waits for Redis, because {why}: {error}')
             self._wait_for_others(worker, request)
@@ -176,7 +176,7 @@ class Admission:
         )
 
     def _wait_for_others(self, worker: WorkController, request: Request) -> None:
-        request.arpeggio_has_waited = True
+        state_of(request).has_waited = True
         with contextlib.suppress(*REDIS_ERRORS):
             self.in_flight.mark_waiting(self.intake.tag_of(request))
         if not self.isolation.waiting:
@@ -195,9 +195,9 @@ class Admission:
         headers = request.message.headers
         workers = lost_workers_in(headers, deaths_in(headers) if isinstance(error, PoisonMessage) else 1)
         cause, is_awaited = read_cause(self.in_flight.client, self.in_flight.prefix, workers)
-        if not hasattr(request, 'arpeggio_awaits_until'):
-            request.arpeggio_awaits_until = time.monotonic() + shared.CAUSE_WAIT_MS / 1000
-        if is_awaited and time.monotonic() < request.arpeggio_awaits_until:
+        call = state_of(request)
+        call.awaits_cause_until = call.awaits_cause_until or time.monotonic() + shared.CAUSE_WAIT_MS / 1000
+        if is_awaited and time.monotonic() < call.awaits_cause_until:
             self._wait_for_others(worker, request)
         else:
             self._fail(request, type(error)(f'{cause}: {error}'))

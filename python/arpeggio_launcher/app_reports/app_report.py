@@ -11,29 +11,29 @@ import hashlib
 import json
 import threading
 import time
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from celery import Celery, signals
+from redis import Redis
 
 from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
+from ..connections.servers import Servers
 from ..full_redis.refused_calls import write_bounded
+from ..pod import Pod
 from ..settings.wire_format import wire_format_of
 from ..user_app.app_bindings import bindings_of
 from ..user_app.app_routes import AppRoutes
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
 
 TASKS_TTL_SECONDS = 3 * shared.APP_REPORT_SECONDS
 
 
 class AppReport:
-    def __init__(self, parts: WorkerParts, app: Celery, routes: AppRoutes) -> None:
-        self._client, self._prefix = parts.lease.in_flight.client, parts.servers.broker_prefix
-        self._pod = parts.pod
+    def __init__(self, pod: Pod, servers: Servers, client: Redis, app: Celery, routes: AppRoutes) -> None:
+        self._client, self._prefix = client, servers.broker_prefix
+        self._pod = pod
         self._app = app
-        self._is_rabbitmq = parts.servers.is_rabbitmq
+        self._is_rabbitmq = servers.is_rabbitmq
         self._bindings = {'bindings': bindings_of(app, routes, self._pod.queues)} if self._is_rabbitmq else {}
         options = {name: {**route, **_expiry_of(app.tasks[name])} for name, route in routes.tasks.items()}
         self._tasks = json.dumps(options, default=str)

@@ -8,14 +8,12 @@ from __future__ import annotations
 
 import time
 from collections import Counter, deque
-from typing import TYPE_CHECKING, Any, Iterable
+from typing import Any, Iterable
 
 from .. import shared_with_operator as shared
 from ..cgroup import Cgroup
+from ..consuming.attempt import Attempt
 from ..pod import Pod
-
-if TYPE_CHECKING:
-    from .record import Attempt
 
 # Urgent events can cause a batch for each task, and reading the memory must not.
 MEMORY_INTERVAL_MS = shared.EVENT_BATCH_MS // 2

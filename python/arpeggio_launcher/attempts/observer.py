@@ -12,16 +12,17 @@ from celery.worker.request import Request
 from kombu.message import Message
 
 from ..cluster_clock import cluster_clock
+from ..consuming.attempt import Attempt
 from ..consuming.call_state import state_of
 from ..consuming.message_origin import origin_of
 from ..dead_letters.unknown_task import unknown_task_in
-from ..endings.ending import Ending
+from ..ending import Ending
 from ..shared_with_operator import MAX_ERROR_CHARACTERS
 from ..step_ids import is_of_workflow, replaced_step_of, step_id_of
 from ..unique.outcome import primary_of
 from ..user_app.batched_tasks import batch_size_of
 from .canvas_links import add_canvas_links
-from .record import Attempt, Record
+from .record import Record
 
 if TYPE_CHECKING:
     from ..consuming.intake import Intake

@@ -239,7 +239,7 @@ class BatchJob:
 
     @contextlib.contextmanager
     def _logging(self, calls: list[Call]) -> Iterator[None]:
-        capture = self._parts and self._parts.logs.capture
+        capture = self._parts and self._parts.capture
         with capture.collect(self._task, calls[0].fields) if capture else contextlib.nullcontext([]) as texts:
             yield
         for call in calls if texts else ():

@@ -6,7 +6,7 @@ Any other call is left to the tracer, as is one whose id has a stored state alre
 from __future__ import annotations
 
 import contextlib
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from celery import Task, signals, states
 from celery.app import trace
@@ -14,13 +14,11 @@ from celery.utils.saferepr import saferepr
 from kombu.exceptions import EncodeError
 
 from ..connections.redis_errors import REDIS_ERRORS
-from ..results.one_trip_results import MAX_BYTES, encode_result, stores_as_celery_does
+from ..pod import Pod
+from ..results.one_trip_results import MAX_BYTES, OneTripResults, encode_result, stores_as_celery_does
 from ..step_ids import is_step_id
 from .batch_keys import CELERY_FIELDS
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
-    from .calls import Call
+from .calls import Call
 
 HOOKS = ('on_success', 'after_return')
 # Redis serves nobody else while a script runs.
@@ -36,8 +34,9 @@ return stored
 
 
 class BatchResults:
-    def __init__(self, parts: WorkerParts) -> None:
-        self._parts = parts
+    def __init__(self, pod: Pod, one_trip: OneTripResults) -> None:
+        self._pod = pod
+        self._one_trip = one_trip
 
     def store(self, task: Task, calls: list[Call], seconds: float, wants_reprs: bool) -> None:
         plain = [call for call in calls if _is_plain(task, call)]
@@ -52,11 +51,10 @@ class BatchResults:
             trace.logger.info('Task %s[%s] succeeded in %ss, in one batch', task.name, ids, seconds)
 
     def _may_skip_tracer(self, task: Task, task_id: str) -> bool:
-        parts = self._parts
         is_watched = any(trace.task_has_custom(task, name) for name in HOOKS)
-        if is_watched or signals.task_success.receivers or parts.pod.options.get('resultsWithoutBackend') == 'Discard':
+        if is_watched or signals.task_success.receivers or self._pod.options.get('resultsWithoutBackend') == 'Discard':
             return False
-        return parts.one_trip.can_store(task.backend, task_id) and stores_as_celery_does(task.backend)
+        return self._one_trip.can_store(task.backend, task_id) and stores_as_celery_does(task.backend)
 
     def _write(self, backend: Any, calls: list[Call]) -> list[Call]:
         trips: list[list[tuple[Call, bytes, str | bytes]]] = [[]]

@@ -10,7 +10,7 @@ import contextlib
 import math
 import threading
 import time
-from typing import TYPE_CHECKING, Any, Callable, Hashable
+from typing import Any, Callable, Hashable
 
 from celery.exceptions import Reject, TaskRevokedError
 from celery.worker import state
@@ -18,19 +18,19 @@ from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 from celery.worker.worker import WorkController
 
+from ..attempts.observer import AttemptObserver
 from ..consuming.batch_load import SOON_SECONDS, batch_load
-from ..consuming.call_state import state_of
-from ..consuming.intake import is_shutting_down
+from ..consuming.call_state import begin_new_attempt, state_of
+from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import snapshot_of, unsettled_requests
-from ..endings.ending import Ending
+from ..ending import Ending
+from ..kept_logs.manager import LogManager
+from ..pod import Pod
 from ..user_app.batched_tasks import is_batch_task
 from .batch_keys import batch_key_of
 from .call_marks import ALONE, ALONE_AFTER_HOOKS, DUE, CallMarks
 from .outcomes import info_of
 from .running_batch import RunningBatch
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
 
 # How long a free slot may wait for calls that are in their queue already.
 FILL_SECONDS = 0.05
@@ -41,11 +41,14 @@ UNDECIDED = 'its batch has ended without an outcome for it'
 class Batcher:
     """It also stands in for a request while it waits for a slot, behind the other tasks that wait."""
 
-    def __init__(self, parts: WorkerParts) -> None:
-        self._parts = parts
+    def __init__(self, pod: Pod, intake: Intake, marks: CallMarks, attempts: AttemptObserver, logs: LogManager) -> None:
+        self._pod = pod
+        self._intake = intake
+        self._marks = marks
+        self._attempts = attempts
+        self._logs = logs
         self._worker: WorkController = None
         self._waiting: dict[Hashable, list[Request]] = {}
-        self._marks = CallMarks(parts.in_flight)
         # The waiting calls whose marks are not read yet.
         self._arrived: list[Request] = []
         self._running: set[RunningBatch] = set()
@@ -72,7 +75,7 @@ class Batcher:
 
     def add(self, worker: WorkController, request: Request) -> None:
         self._worker = worker
-        self._parts.intake.expect_batches(request)
+        self._intake.expect_batches(request)
         state_of(request).waits_since = time.monotonic()
         self._arrived.append(request)
         self._enqueue(request, state_of(request).batch_key)
@@ -94,12 +97,12 @@ class Batcher:
         requests = [each for each in self._take() if not each.revoked()]
         if not requests:
             raise TaskRevokedError()
-        parts, first, now, batch = self._parts, requests[0], time.monotonic(), None
+        first, now, batch = requests[0], time.monotonic(), None
         # Only the time of a job lets a reduced size grow again.
         is_timed = first.task.name in batch_load.reduced and not state_of(first).is_undecided
         if len(requests) > 1 or state_of(first).has_run_hooks or is_timed:
             with contextlib.suppress(OSError):
-                batch = RunningBatch(requests, self._on_end, parts.pod.state_folder)
+                batch = RunningBatch(requests, self._on_end, self._pod.state_folder)
         while not batch and len(requests) > 1:  # The disk is full.
             self._enqueue(requests[-1], key=requests.pop())
         if state_of(first).is_undecided:
@@ -107,14 +110,14 @@ class Batcher:
             self._alone += [first] if first.task.name in self._timed_out else []
         for request in () if state_of(first).is_undecided else requests:
             seconds = now - state_of(request).waits_since
-            parts.attempts.on_batch(request, len(requests), seconds, batch_load.reduced.get(first.task.name))
+            self._attempts.on_batch(request, len(requests), seconds, batch_load.reduced.get(first.task.name))
         if not batch:
             first.execute_using_pool(pool)
             return
         self._running.add(batch)
         events = self._worker.consumer.event_dispatcher
         wants_reprs = bool(events and events.enabled and 'task' in (events.groups or {'task'}))
-        enforces = parts.pod.pool_type in ('prefork', 'gevent') or getattr(first.task, 'arpeggio_is_coroutine', False)
+        enforces = self._pod.pool_type in ('prefork', 'gevent') or getattr(first.task, 'arpeggio_is_coroutine', False)
         batch.submit(pool, enforces_limits=enforces, wants_reprs=wants_reprs)
 
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
@@ -125,7 +128,7 @@ class Batcher:
                 batch_load.remove(requests)
                 for request in requests:
                     state.task_ready(request)
-                    self._parts.intake.abandon(request)
+                    self._intake.abandon(request)
         closed = on_close(consumer)
         self._awaits_slot, self._is_ticking, self._check_at = False, False, float('inf')
         for batch in list(self._running):
@@ -159,7 +162,7 @@ class Batcher:
             return
         with self._lock:
             due_at = min(map(self._due_at, self._waiting.values()), default=0.0)
-        seconds, slots = due_at - time.monotonic(), self._parts.intake.slots()
+        seconds, slots = due_at - time.monotonic(), self._intake.slots()
         # Only prefork makes a request wait for its slot, and the end of a task does not wake the loop of other pools.
         if seconds <= 0 and not (slots and (worker.pool.uses_semaphore or self._free_slots())):
             seconds = min(MAX_POLL_SECONDS, max(MIN_POLL_SECONDS, (time.monotonic() - self._ended_at) / 10))
@@ -171,19 +174,18 @@ class Batcher:
 
     def _free_slots(self) -> int:
         """The intake may hold requests back until these calls have left, so those take no slot."""
-        intake = self._parts.intake
-        held_back = sum(not intake.is_dispatched(each) for each in snapshot_of(state.reserved_requests))
-        return max(0, intake.slots() - batch_load.busy_slots() + held_back)
+        held_back = sum(not self._intake.is_dispatched(each) for each in snapshot_of(state.reserved_requests))
+        return max(0, self._intake.slots() - batch_load.busy_slots() + held_back)
 
     def _due_at(self, requests: list[Request]) -> float:
         first, call = requests[0], state_of(requests[0])
         # With calls of several keys, the worker may hold all that it can although no batch is full.
         is_full = len(requests) >= batch_load.size_of(first.task)
-        if is_full or call.is_undecided or batch_load.waiting_batches() >= self._parts.intake.slots():
+        if is_full or call.is_undecided or batch_load.waiting_batches() >= self._intake.slots():
             return call.waits_since
         due_at: float = call.waits_since + first.task.batch_wait
         is_recent = time.monotonic() < max(call.waits_since, self._ended_at) + FILL_SECONDS
-        if is_recent and self._parts.intake.is_filling():
+        if is_recent and self._intake.is_filling():
             return max(due_at, time.monotonic() + MIN_POLL_SECONDS)
         return due_at
 
@@ -209,10 +211,9 @@ class Batcher:
 
     def _give_back_late(self) -> None:
         """Requeues the batches that would not start soon at the current pace, because another pod may be idle."""
-        intake = self._parts.intake
         with self._lock:
             due = self._due()
-            if not due or intake.prefetches() or is_shutting_down():
+            if not due or self._intake.prefetches() or is_shutting_down():
                 return
             turn_seconds = max(self._turn_seconds, time.monotonic() - max(due[0][0], self._started_at), 1e-6)
             keys = [key for _, key in due[self._free_slots() + int(SOON_SECONDS / turn_seconds) :]]
@@ -223,7 +224,7 @@ class Batcher:
             batch_load.is_quick = False
             returned = [each for requests in late.values() for each in requests]
             self._marks.write([(x, DUE) for x in returned if x.task.batch_wait and not state_of(x).is_undecided])
-            kept = intake.give_back(returned)
+            kept = self._intake.give_back(returned)
             for key, request in ((key, each) for key, requests in late.items() for each in requests):
                 if request in kept:
                     self._enqueue(request, key)
@@ -232,7 +233,7 @@ class Batcher:
 
     def _may_give_back(self, request: Request) -> bool:
         """A call that comes again uses up a rate limit again."""
-        return state_of(request).is_undecided or not self._parts.intake.is_limited(request)
+        return state_of(request).is_undecided or not self._intake.is_limited(request)
 
     def _on_end(self, batch: RunningBatch, undecided: list[tuple[Request, bool]]) -> None:
         self._running.discard(batch)
@@ -252,16 +253,15 @@ class Batcher:
             self._run_alone(request, has_run_hooks)
 
     def _run_alone(self, request: Request, has_run_hooks: bool) -> None:
-        if self._parts.intake.has_stopped or is_shutting_down() or request.message.channel.connection is None:
+        if self._intake.has_stopped or is_shutting_down() or request.message.channel.connection is None:
             request.on_failure(info_of(Reject(UNDECIDED, requeue=True)))
             return
         ending = Ending('Requeued', {'error': UNDECIDED})
-        self._parts.attempts.on_end(request, ending)
-        self._parts.logs.on_end(request, ending)
+        self._attempts.on_end(request, ending)
+        self._logs.on_end(request, ending)
         state.active_requests.discard(request)
         unsettled_requests.discard(request)
-        request.time_start = request.worker_pid = request._apply_result = None
-        state_of(request).begin_again_alone(has_run_hooks=has_run_hooks)
+        begin_new_attempt(request, has_run_hooks=has_run_hooks)
         self._enqueue(request, key=request)
 
     def _apply_marks(self) -> None:
@@ -282,7 +282,7 @@ class Batcher:
                 if not others:
                     del self._waiting[call.batch_key]
                 batch_load.remove([request])
-                call.begin_again_alone(has_run_hooks=mark == ALONE_AFTER_HOOKS)
+                begin_new_attempt(request, has_run_hooks=mark == ALONE_AFTER_HOOKS)
                 self._enqueue(request, key=request)
 
     def _judge_time_outs(self) -> None:

@@ -12,7 +12,7 @@ import itertools
 import sys
 import time
 import weakref
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from celery import Celery, Task
 from celery.worker import state, strategy
@@ -22,26 +22,24 @@ from celery.worker.request import Request
 from ..consuming.call_state import state_of
 from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import batched_tasks, unsettled_requests
-from ..endings.ending import error_in
+from ..ending import error_in
 from ..memory.failed_tasks import free_variables
+from ..replacing import Wrapper
 from ..user_app.batched_tasks import batch_size_of
 from .outcomes import Outcomes, run_batch
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
 
 INTERNALS = ('_buffer', '_pending', '_count', '_tref', '_do_flush')
 
 
 class Buffers:
-    def __init__(self, intake: Intake) -> None:
-        self._intake = intake
+    def __init__(self, intake: Intake, make_outcomes: Callable[[Task], Outcomes], check_context: Wrapper) -> None:
+        self._intake, self._make_outcomes, self._check_context = intake, make_outcomes, check_context
         self._consumer: Consumer = None
 
-    def adopt_if_batched(self, task: Task, parts: WorkerParts) -> None:
+    def adopt_if_batched(self, task: Task) -> None:
         if is_supported(task):
-            task.arpeggio_outcomes, task.Strategy = Outcomes(parts, task), self._start_strategy
-            task.arpeggio_check_context = parts.dead_contexts.check_after_tracer
+            task.arpeggio_outcomes, task.Strategy = self._make_outcomes(task), self._start_strategy
+            task.arpeggio_check_context = self._check_context
 
     def _start_strategy(self, task: Task, app: Celery, consumer: Consumer, **options: Any) -> Any:
         self._consumer = consumer

@@ -7,7 +7,7 @@ exception of the batch. Here it also fails the calls without a result, whose cal
 from __future__ import annotations
 
 import functools
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from billiard.einfo import ExceptionInfo
 from celery import Task, signals, states
@@ -15,14 +15,15 @@ from celery.app.task import Context
 from celery.exceptions import Reject, Retry, TaskPredicate
 from celery.utils.serialization import get_pickleable_exception
 
-from ..endings.raised_errors import add_description
+from ..large_values.arguments import LargeArguments
+from ..raised_errors import add_description
 from ..replacing import Wrapper
 from ..shared_with_operator import GIVEN_VALUES_HEADER
+from ..stop_notice import StopNotice
 from ..unique.awaiting_calls import is_awaited
 from ..unique.outcome import Outcome
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
+from ..unique.primary_calls import PrimaryCalls
+from ..worker_driven_runs.step_endings import StepEndings
 
 
 class Call:
@@ -38,9 +39,16 @@ class Call:
 class Outcomes:
     """Observes the batches of one task in one process."""
 
-    def __init__(self, parts: WorkerParts, task: Task) -> None:
-        self._parts = parts
-        self._task = task
+    def __init__(
+        self,
+        stop_notice: StopNotice,
+        canvas_steps: StepEndings,
+        arguments: LargeArguments,
+        primary_calls: PrimaryCalls,
+        task: Task,
+    ) -> None:
+        self._stop_notice, self._canvas_steps = stop_notice, canvas_steps
+        self._arguments, self._primary_calls, self._task = arguments, primary_calls, task
         self._calls: dict[str, Call] = {}
         signals.after_task_publish.connect(self._on_publish, sender=task.name, weak=False)
 
@@ -74,7 +82,7 @@ class Outcomes:
             unfinished = [call for _, call in own if not (call.is_stored or call.failure)]
             if not isinstance(error, TaskPredicate):
                 self._fail(unfinished, error)
-            elif isinstance(error, Reject) and error.requeue and self._parts.stop_notice.deadline():
+            elif isinstance(error, Reject) and error.requeue and self._stop_notice.deadline():
                 for call in unfinished:
                     call.failure = info_of(error)
             raise
@@ -82,9 +90,9 @@ class Outcomes:
     def _prepare(self, request: Any, call: Call) -> None:
         call.has_begun = True
         # The library sends no next step, so only the engine can continue a worker-driven run.
-        self._parts.canvas_steps.request_takeover(call.context)
+        self._canvas_steps.request_takeover(call.context)
         if call.context.get(GIVEN_VALUES_HEADER):
-            request.args, request.kwargs = self._parts.arguments.resolve(call.context, request.args, request.kwargs)
+            request.args, request.kwargs = self._arguments.resolve(call.context, request.args, request.kwargs)
 
     def _fail(self, calls: list[Call], error: Exception) -> None:
         task, info = self._task, info_of(error)
@@ -121,7 +129,7 @@ class Outcomes:
     def _tell_duplicates(self, call: Call, outcome: Outcome | None) -> None:
         """Only the first outcome of a `unique` call counts."""
         if is_awaited(call.context):
-            self._parts.primary_calls.report(self._task, call.context, outcome)
+            self._primary_calls.report(self._task, call.context, outcome)
 
 
 def run_batch(trace: Callable[..., Any], task: Task, args: tuple[list[Any]], *more: Any) -> Any:

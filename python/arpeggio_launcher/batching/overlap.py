@@ -13,7 +13,7 @@ import io
 import os
 import threading
 from collections import deque
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from billiard.einfo import ExceptionInfo
 from celery import signals, states
@@ -24,13 +24,14 @@ from celery.worker.worker import WorkController
 
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.call_state import state_of
-from ..consuming.intake import is_shutting_down
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import snapshot_of
+from ..large_values.arguments import LargeArguments
 from ..large_values.memory_files import INPUT, OUTPUT, create_file, map_values, write_values
+from ..large_values.results import LargeResults
+from ..pod import Pod
 from ..shared_with_operator import BATCH_HEADER, GIVEN_VALUES_HEADER, ON_LOST_HEADER
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
 
 # A batch is short if the one before took less. A message that has waited this long returns to its queue.
 HOLD_SECONDS = 1
@@ -39,8 +40,16 @@ WAKE_SECONDS = 0.005
 
 
 class Overlap:
-    def __init__(self, parts: WorkerParts) -> None:
-        self._parts = parts
+    def __init__(
+        self,
+        pod: Pod,
+        intake: Intake,
+        in_flight: InFlightRecord,
+        arguments: LargeArguments,
+        large_results: LargeResults | None,
+    ) -> None:
+        self._pod, self._intake, self._in_flight = pod, intake, in_flight
+        self._arguments, self._large_results = arguments, large_results
         # The tasks whose latest batch was short.
         self._short: set[str] = set()
         # Whether the next request that waits for a slot is the one that was taken ahead.
@@ -82,7 +91,7 @@ class Overlap:
             return
         self._worker, call.overlap = worker, self
         is_short = request.task.name in self._short
-        if is_short and len(self._uploads) < self._parts.pod.slots and self._may_store_later(request):
+        if is_short and len(self._uploads) < self._pod.slots and self._may_store_later(request):
             self._create(worker, request, OUTPUT)
 
     def on_start(self, request: Request) -> None:
@@ -96,7 +105,7 @@ class Overlap:
         is_short = not outcome[0] and outcome[2] < HOLD_SECONDS
         (self._short.add if is_short else self._short.discard)(request.task.name)
         output = self._files.get(request, {}).get(OUTPUT)
-        results = map_values(output) if output and not outcome[0] and not request.arpeggio_has_ended else {}
+        results = map_values(output) if output and not outcome[0] and not state_of(request).has_ended else {}
         if results:
             # A terminate must not reach the next call of that process.
             request.worker_pid, state_of(request).runs_code = None, False
@@ -108,13 +117,13 @@ class Overlap:
     def _may_store_later(self, request: Request) -> bool:
         """Hooks and the app's own result backend must not learn of a success before its result is stored."""
         has_hook = any(task_has_custom(request.task, name) for name in ('on_success', 'on_failure', 'after_return'))
-        is_awaited = has_hook or signals.task_success.receivers or self._parts.pod.keeps_result_store
+        is_awaited = has_hook or signals.task_success.receivers or self._pod.keeps_result_store
         # The next call could kill the pod during the upload.
         may_run_again = request.task.acks_late and ON_LOST_HEADER not in request.request_dict
-        return bool(self._parts.large_results and may_run_again and not is_awaited)
+        return bool(self._large_results and may_run_again and not is_awaited)
 
     def _take_next(self, worker: WorkController, running: Request) -> None:
-        intake = self._parts.intake
+        intake = self._intake
         if running not in state.active_requests or worker.semaphore.value or not intake.may_take_ahead():
             return
         self._expects_next = True
@@ -124,16 +133,16 @@ class Overlap:
             intake.take_ahead(running)
 
     def _prepare_next(self, worker: WorkController) -> None:
-        self._expects_next, parts, waiting = False, self._parts, worker.semaphore._waiting
+        self._expects_next, waiting = False, worker.semaphore._waiting
         request = waiting[0][1][0] if waiting else None
         if not isinstance(request, Request) or state_of(request).is_ahead:
             return
-        state_of(request).is_ahead = request.arpeggio_has_waited = True  # Admission marks it as begun.
+        state_of(request).take_ahead()
         with contextlib.suppress(*REDIS_ERRORS):
-            parts.in_flight.mark_waiting(parts.intake.tag_of(request))
-        if not parts.intake.prefetches():
+            self._in_flight.mark_waiting(self._intake.tag_of(request))
+        if not self._intake.prefetches():
             worker.consumer.timer.call_after(HOLD_SECONDS, self._give_back, (worker, waiting[0]))
-        has_values = parts.values and GIVEN_VALUES_HEADER in request.request_dict
+        has_values = self._large_results and GIVEN_VALUES_HEADER in request.request_dict
         file = self._create(worker, request, INPUT) if has_values else None
         if file:
             fcntl.flock(file, fcntl.LOCK_EX)
@@ -142,20 +151,20 @@ class Overlap:
     def _give_back(self, worker: WorkController, entry: tuple[Any, ...]) -> None:
         """The running call takes longer than expected, and another worker may be idle by now."""
         waiting, request = worker.semaphore._waiting, entry[1][0]
-        if entry in waiting and not is_shutting_down() and not self._parts.intake.give_back([request]):
+        if entry in waiting and not is_shutting_down() and not self._intake.give_back([request]):
             waiting.remove(entry)
             state.task_ready(request)
 
     def _fetch(self, request: Request, file: io.FileIO) -> None:
         with contextlib.suppress(Exception):  # The task then fetches its values itself, and reports the error.
-            write_values(file, self._parts.arguments.fetch_ahead(request._context))
+            write_values(file, self._arguments.fetch_ahead(request._context))
         fcntl.flock(file, fcntl.LOCK_UN)
 
     def _store(self, request: Request, backend: Any, results: dict[str, Any], outcome: Any) -> None:
         try:
-            assert self._parts.large_results
-            reference = self._parts.large_results.upload_handed_over(backend, results)
-            if not request.arpeggio_has_ended:  # It may have been cancelled meanwhile.
+            assert self._large_results
+            reference = self._large_results.upload_handed_over(backend, results)
+            if not state_of(request).has_ended:  # It may have been cancelled meanwhile.
                 backend.store_result(request.id, reference, states.SUCCESS, request=request._context)
             self._uploaded.append((request, request.on_success, outcome))
         except Exception:
@@ -166,7 +175,7 @@ class Overlap:
             request, conclude, outcome = self._uploaded.popleft()
             state_of(request).overlap = None
             self._uploads.discard(request)
-            if not request.arpeggio_has_ended:
+            if not state_of(request).has_ended:
                 conclude(outcome)
 
     def _create(self, worker: WorkController, request: Request, name: str) -> io.FileIO | None:

@@ -25,10 +25,10 @@ from celery.worker.request import Request
 from ..consuming.batch_load import batch_load
 from ..consuming.call_state import state_of
 from ..consuming.running_tasks import unsettled_requests
-from ..endings.ending import error_in
-from ..endings.raised_errors import brief
+from ..ending import error_in
 from ..endings.watched_request import conclude_if_ended
 from ..pod_status import log
+from ..raised_errors import brief
 from .batch_job import Order, run_batch
 from .journal import Journal
 
@@ -58,9 +58,7 @@ class RunningBatch:
     def submit(self, pool: Any, *, enforces_limits: bool, wants_reprs: bool) -> None:
         first, task = self.requests[0], self.requests[0].task
         for index, request in self._open.items():
-            call = state_of(request)
-            call.join_batch(index, len(self.requests))
-            call.batch, call.runs_code = self, True
+            state_of(request).start_in_batch(self, index, len(self.requests))
         if not pool.uses_semaphore:  # Only prefork drops the jobs that have not begun when a connection ends.
             unsettled_requests.update(self.requests)
         (hard, soft), conf = first.time_limits, task.app.conf
@@ -132,7 +130,7 @@ class RunningBatch:
     def _on_accepted(self, *args: Any, **kwargs: Any) -> None:
         for request in self.requests:
             # With prefork, the end of a short job may arrive before its start.
-            if state_of(request).batch is self or request.arpeggio_has_ended:
+            if state_of(request).batch is self or state_of(request).has_ended:
                 request.on_accepted(*args, **kwargs)
 
     def _on_return(self, escaped: tuple[int, ExceptionInfo, float] | None) -> None:
@@ -171,11 +169,13 @@ class RunningBatch:
         seconds = time.monotonic() - journal.stage_began_at
         self.has_timed_out = len(journal.stage) > 1 and bool(self.limit and seconds >= self.limit)
         # A cold shutdown, or the cancel of any call, ends the job whichever call it runs.
-        is_stopped = state.should_terminate is not None or any(x.arpeggio_stopped_as for x in list(self._open.values()))
+        is_stopped = state.should_terminate is not None or any(
+            state_of(x).stopped_as for x in list(self._open.values())
+        )
         blamed = journal.stage[0] if len(journal.stage) == 1 and seconds >= blames_after and not is_stopped else None
         undecided = []
         for index, request in list(self._open.items()):
-            if request.arpeggio_has_ended or request.arpeggio_stopped_as:
+            if state_of(request).has_ended or state_of(request).stopped_as:
                 self._release(index)
                 request.arpeggio_conclusion.on_code_stopped(request)
             elif index != blamed:

@@ -6,7 +6,7 @@ Such a shared run can only give each call its entry of the returned list. `batch
 from __future__ import annotations
 
 import functools
-from typing import TYPE_CHECKING, Any, Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Callable, Mapping, NamedTuple, Sequence
 
 from celery import Task
 from celery.app.task import Context
@@ -21,7 +21,14 @@ from .batch_keys import CELERY_FIELDS
 from .calls import UNKNOWN, Call, as_current, copy_of, traced
 
 if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
+    from ..consuming.intake import Intake
+    from ..consuming.throttle import Throttle
+    from ..endings.final_hooks import FinalHooks
+    from ..gpus.dead_contexts import DeadContexts
+    from ..kept_logs.capture import Capture
+    from ..liveness.process_replacement import ProcessReplacement
+    from ..pod import Pod
+    from .batch_results import BatchResults
 
 METHODS_OF_ONE_CALL = ('retry', 'replace', 'add_to_chord', 'update_state', 'send_event')
 SHARED_FIELDS = ('task', 'retries', 'timelimit', 'hostname', 'delivery_info')
@@ -46,14 +53,28 @@ class SharedRequest(Context):
         self.kwargs, self.batch_requests = dict(kwargs), [each.request for each in calls]
 
 
+class JobParts(NamedTuple):
+    """What the job of a batch calls in a pool's worker."""
+
+    pod: Pod
+    intake: Intake
+    throttle: Throttle
+    capture: Capture
+    batch_results: BatchResults
+    final_hooks: FinalHooks
+    dead_contexts: DeadContexts
+    replacement: ProcessReplacement
+    restart_limits: Callable[[], object]
+
+
 class SharedRuns:
     """Serves one task. `parts` is None under `arpeggio run`."""
 
-    def __init__(self, task: Task, arguments: LargeArguments, parts: WorkerParts | None) -> None:
+    def __init__(self, task: Task, arguments: LargeArguments, parts: JobParts | None) -> None:
         self._task = task
         self._arguments = arguments
         self.parts = parts
-        self.restart_limits: Callable[[], object] = parts.full_redis.waits.restart_limits if parts else bool
+        self.restart_limits: Callable[[], object] = parts.restart_limits if parts else bool
         # Read now, before monitoring agents add their own.
         self._own_calls = own_calls_of(task)
         # The class whose `__call__` makes the calls run alone.

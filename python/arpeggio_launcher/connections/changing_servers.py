@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import os
 import re
-from typing import TYPE_CHECKING, Any, Callable, Dict, Hashable, Tuple
+from typing import Any, Callable, Dict, Hashable, Tuple
 from urllib.parse import unquote
 
 from amqp.exceptions import AccessRefused, RecoverableConnectionError
@@ -22,9 +22,6 @@ from redis.sentinel import SentinelManagedConnection
 from ..pod import Pod
 from .servers import Servers, split_urls
 
-if TYPE_CHECKING:
-    from ..liveness.locked_out import LockedOut
-
 Account = Tuple[str, str]
 Accounts = Dict[Hashable, Account]
 
@@ -35,9 +32,9 @@ REFUSED = re.compile(r'^(WRONGPASS|NOAUTH)\b|without any password configured')
 
 
 class ChangingServers:
-    def __init__(self, pod: Pod, servers: Servers, locked_out: LockedOut) -> None:
+    def __init__(self, pod: Pod, servers: Servers, on_refusal: Callable[[], None]) -> None:
         self._pod = pod
-        self._locked_out = locked_out
+        self._on_refusal = on_refusal
         self._first = _accounts_of(servers)
         self._current = dict(self._first)
         # The process that has yet to reach RabbitMQ for the first time.
@@ -57,7 +54,7 @@ class ChangingServers:
                 if is_refused and self._current[address] != tried:
                     continue
                 if is_refused or 'CERTIFICATE_VERIFY_FAILED' in str(error):
-                    self._locked_out.record_refusal()
+                    self._on_refusal()
                 raise
         return connect(connection, *args, **kwargs)
 

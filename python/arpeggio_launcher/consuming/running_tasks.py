@@ -10,6 +10,7 @@ from celery.worker.request import Request
 
 from ..shared_with_operator import MERGED_HEADER
 from .batch_load import batch_load
+from .call_state import state_of
 
 if TYPE_CHECKING:
     from celery.concurrency.asynpool import AsynPool
@@ -83,7 +84,7 @@ def requests_in_work() -> list[Request]:
 
 def running_requests() -> set[Request]:
     """The active requests, and the terminated ones that still clean up, which Celery no longer counts."""
-    ending = [(each, getattr(each, 'arpeggio_ending', None)) for each in snapshot_of(unsettled_requests)]
+    ending = [(each, state_of(each).ending) for each in snapshot_of(unsettled_requests)]
     return {*snapshot_of(state.active_requests), *(each for each, end in ending if end and end.is_early)}
 
 

@@ -135,7 +135,7 @@ class CoroutineCall:
 
     def _cancel_for_caller(self, *args: Any, **kwargs: Any) -> bool:
         """As with `await`, a cancellation of the caller goes to the coroutine for which it waits."""
-        outer = self.owner.parent.call if self.owner.parent else None
+        outer: CoroutineCall | None = self.owner.parent.call if self.owner.parent else None
         if self.task and not self.task.done():
             if outer and outer.task is self._caller and (outer._is_stopped or outer._is_soft_limit_pending):
                 outer._is_soft_limit_pending = False

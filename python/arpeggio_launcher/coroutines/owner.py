@@ -9,14 +9,11 @@ from __future__ import annotations
 import contextlib
 import threading
 from contextvars import Context, ContextVar, Token, copy_context
-from typing import TYPE_CHECKING, Any, Iterable, Iterator, Mapping
+from typing import Any, Iterable, Iterator, Mapping
 
 from celery import Task
 from celery._state import _task_stack
 from celery.utils.threads import Local, get_ident
-
-if TYPE_CHECKING:
-    from .call import CoroutineCall
 
 current_owner: ContextVar[Owner | None] = ContextVar('arpeggio_owner', default=None)
 # In a thread of the pool asyncio, the asyncio task that is suspended until the thread's call returns.
@@ -67,15 +64,15 @@ class Owner:
         self.eager_calls = eager_calls()
         self.stacks = {_local_of(each): each.stack[:] for each in (_task_stack, *(x.request_stack for x in tasks))}
         self.entries: dict[Any, dict[str, Any]] = {}
-        # None once it has ended.
-        self.call: CoroutineCall | None = None
+        # The `CoroutineCall` that has created it, until that has ended.
+        self.call: Any = None
         local = _local_of(tasks[-1].request_stack) if tasks else None
         shared = local.idle_scope() if local else None
         self.scope: TaskScope = shared or TaskScope()
         self._is_scope_shared = bool(shared)
 
     @contextlib.contextmanager
-    def calling(self, call: CoroutineCall) -> Iterator[None]:
+    def calling(self, call: Any) -> Iterator[None]:
         """The coroutine sees the context variables of the tracer, which afterwards sees those of the coroutine."""
         scope, self.call = self.scope, call
         scope.context.run(scope.from_tracer.update, copy_context())

@@ -22,7 +22,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.refused_writes import refused_writes
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.message_origin import origin_of
-from ..endings.ending import Ending
+from ..ending import Ending
 from ..eta_schedule.entries import text_on_rabbit
 from ..pod import Pod
 from ..pod_status import log

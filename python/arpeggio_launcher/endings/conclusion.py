@@ -22,12 +22,12 @@ from celery.worker.request import Request
 from ..consuming.call_state import state_of
 from ..consuming.running_tasks import is_merged, unsettled_requests
 from ..consuming.throttle import Refused
+from ..ending import Ending, Settlement
 from ..pod_status import log
+from ..raised_errors import brief
 from ..shared_with_operator import INTERRUPTED_ERROR, SENT_AGAIN_HEADER, STOP_WAIT_SECONDS
 from ..suspects.losses import PoisonMessage
-from .ending import Ending, Settlement
 from .killed_child import MemoryKills
-from .raised_errors import brief
 
 if TYPE_CHECKING:
     from ..attempts.observer import AttemptObserver
@@ -63,9 +63,9 @@ class Conclusion:
     stopping: dict[Request, float] = field(default_factory=dict)
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
-        if self.early and request.time_start and not request.arpeggio_has_ended:
-            request.arpeggio_early_tag = self.intake.tag_of(request)
-            self.early.mark_acknowledged(request.arpeggio_early_tag, self.intake.queue_of(request))
+        if self.early and request.time_start and not state_of(request).has_ended:
+            tag = state_of(request).early_tag = self.intake.tag_of(request)
+            self.early.mark_acknowledged(tag, self.intake.queue_of(request))
             if not returns:
                 self.attempts.on_early_ack(request)
         self.intake.expect_settlement(request, returns)
@@ -91,9 +91,10 @@ class Conclusion:
             self.on_code_stopped(request)
 
     def on_code_stopped(self, request: Request) -> None:
-        state_of(request).runs_code = False
-        if self.stopping.pop(request, 0.0):
-            self.complete(request, request.arpeggio_ending)
+        call = state_of(request)
+        call.runs_code = False
+        if self.stopping.pop(request, 0.0) and call.ending:
+            self.complete(request, call.ending)
 
     def complete_overdue(self) -> None:
         for request, deadline in self.stopping.copy().items():
@@ -110,7 +111,7 @@ class Conclusion:
 
     def complete(self, request: Request, ending: Ending) -> None:
         """Runs after Celery has handled the end, even if Celery raised."""
-        request.arpeggio_ending = None
+        state_of(request).conclude()
         try:
             self._decide(request, ending)
         except Exception as failure:
@@ -138,8 +139,8 @@ class Conclusion:
             self.primary_calls.report_end(request, ending)
 
     def _release_permit(self, request: Request) -> None:
-        if self.early and self.early.running and request.arpeggio_early_tag in self.early.running:
-            self.early.leave(request.arpeggio_early_tag)
+        if self.early and self.early.running and state_of(request).early_tag in self.early.running:
+            self.early.leave(state_of(request).early_tag)
             self.intake.on_permit_released()
 
     def _decide(self, request: Request, ending: Ending) -> None:

@@ -16,9 +16,9 @@ from celery.worker import state
 
 from ..consuming.call_state import state_of
 from ..consuming.running_tasks import unsettled_requests
+from ..ending import storable
 from ..pod import Pod
 from ..pod_status import log
-from .ending import storable
 from .watched_request import WatchedRequest
 
 
@@ -67,7 +67,7 @@ def _mark_running(request: object) -> None:
 def _end(request: WatchedRequest, escaped: Escaped) -> None:
     request.arpeggio_conclusion.on_code_stopped(request)
     # Otherwise the worker itself has thrown the exception to stop the task, and decides its outcome.
-    if not request.arpeggio_stopped_as and state.should_terminate is None:
+    if not state_of(request).stopped_as and state.should_terminate is None:
         try:
             request.on_failure(escaped.info)
         except Exception as error:

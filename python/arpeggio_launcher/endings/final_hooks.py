@@ -18,10 +18,10 @@ from celery.app.trace import TraceInfo, task_has_custom
 from celery.backends.base import Backend
 from celery.worker.request import Request
 
-from ..large_values.results import HANDED_OVER
+from ..context_state import read_state
+from ..ending import Ending, event_fields_of
+from ..raised_errors import original_of
 from ..replacing import Deferred, replace_all, wrapping
-from .ending import Ending, event_fields_of
-from .raised_errors import original_of
 
 # The call's hash, when it ended, the state of its attempt, when a retry is due, and the error or the replacement.
 ENTRY = struct.Struct('qd12sq220s')
@@ -46,7 +46,7 @@ class FinalHooks:
         self, mark: Callable[..., None], backend: Backend, task_id: str, result: Any, *args: Any, **kwargs: Any
     ) -> None:
         mark(backend, task_id, result, *args, **kwargs)
-        if args and not hasattr(args[0], HANDED_OVER):
+        if args and not read_state(args[0]).is_handed_over:
             self._note(args[0], task_id, 'Returned', {})
 
     def note_failure(

@@ -33,10 +33,12 @@ class RequestHook:
         if isinstance(request, WatchedRequest):
             return
         made = type(request)
-        if 'arpeggio_watched' not in vars(made):
-            made.arpeggio_watched = type(made.__name__, (WatchedRequest, made), {})
+        # The pytest fixture makes several hooks in one process.
+        if 'arpeggio_watched' not in vars(made) or made.arpeggio_watched.arpeggio_conclusion is not self._conclusion:
+            made.arpeggio_watched = type(
+                made.__name__, (WatchedRequest, made), {'arpeggio_conclusion': self._conclusion}
+            )
         request.__class__ = made.arpeggio_watched
-        request.arpeggio_conclusion = self._conclusion
 
     def _hooked(self, own: type[Request]) -> type[Request]:
         def make(request: Request, *args: Any, **kwargs: Any) -> None:

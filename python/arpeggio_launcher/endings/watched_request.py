@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import contextlib
 from threading import get_ident
-from typing import TYPE_CHECKING, Any, Callable, Iterator
+from typing import Any, Callable, ClassVar, Iterator
 
 from billiard.einfo import ExceptionInfo
 from celery.app import trace
@@ -19,13 +19,11 @@ from celery.worker.request import Request
 from ..cluster_clock import cluster_clock
 from ..consuming.call_state import state_of
 from ..consuming.running_tasks import snapshot_of
+from ..ending import Ending, Settlement, ending_by, error_in, storable
 from ..pod_status import log
 from ..shared_with_operator import NO_SECOND_RUN
 from ..step_ids import LOST_ERRORS, is_of_workflow, step_id_of
-from .ending import Ending, Settlement, ending_by, error_in, storable
-
-if TYPE_CHECKING:
-    from .conclusion import Conclusion
+from .conclusion import Conclusion
 
 # Later releases store a result if the message asks for it.
 OBEYS_MESSAGE = hasattr(trace, 'get_actual_ignore_result')
@@ -34,20 +32,7 @@ OBEYS_MESSAGE = hasattr(trace, 'get_actual_ignore_result')
 class WatchedRequest(Request):
     """Mixed in above the application's own request class. The prefix `arpeggio_` avoids name clashes."""
 
-    arpeggio_conclusion: Conclusion
-    arpeggio_has_ended = False
-    # In the pools solo and threads, the thread that runs it.
-    arpeggio_thread = 0
-    # The end that Celery is handling now, or that waits for the code to stop.
-    arpeggio_ending: Ending | None = None
-    # The state in which the task ends because the worker is stopping it.
-    arpeggio_stopped_as: str | None = None
-    # Whether the task was concluded while it ran its last hooks (`final_hooks.py`).
-    arpeggio_is_in_hooks = False
-    # The tag that the message had in the in-flight record, if it was acknowledged before the task ended.
-    arpeggio_early_tag = ''
-    # How many processes the kernel had killed for memory when the task began.
-    arpeggio_kills_before = 0
+    arpeggio_conclusion: ClassVar[Conclusion]
 
     def maybe_expire(self) -> Any:
         is_step_on_fast_clock = cluster_clock.offset_ms() > 0 and step_id_of(self.id, self.request_dict)
@@ -56,25 +41,24 @@ class WatchedRequest(Request):
         return super().maybe_expire()
 
     def on_accepted(self, *args: Any, **kwargs: Any) -> None:
-        conclusion = self.arpeggio_conclusion
+        conclusion, call = self.arpeggio_conclusion, state_of(self)
         if conclusion.intake.has_stopped:  # It was prefetched, and returns to its queue.
             raise TaskRevokedError('the task is not started, because its worker restarts')
-        self.arpeggio_thread = get_ident()
-        if not self.arpeggio_has_ended:
+        call.thread = get_ident()
+        if not call.has_ended:
             conclusion.attempts.on_start(self)
             if conclusion.primary_calls:
                 conclusion.primary_calls.watcher.on_start(self)
-            self.arpeggio_kills_before = conclusion.kills.so_far()
+            call.kills_before = conclusion.kills.so_far()
         try:
             super().on_accepted(*args, **kwargs)
         except NotImplementedError:  # It was terminated while it waited for a thread, and will not begin.
             self._announce_revoked('terminated', True, None, False)
             raise
-        if self.arpeggio_has_ended:  # With prefork, the end of a short task may arrive before its start.
+        if call.has_ended:  # With prefork, the end of a short task may arrive before its start.
             conclusion.free_slot(self)
-        overlap = state_of(self).overlap
-        if overlap:
-            overlap.on_start(self)
+        if call.overlap:
+            call.overlap.on_start(self)
 
     def on_success(self, outcome: tuple[Any, Any, Any], **kwargs: Any) -> Any:
         overlap = state_of(self).overlap
@@ -85,12 +69,13 @@ class WatchedRequest(Request):
         return _end(self, Ending(_state_of_success(self)), super().on_success, outcome, **kwargs)
 
     def on_failure(self, exc_info: ExceptionInfo, *args: Any, **kwargs: Any) -> Any:
-        if not self.arpeggio_stopped_as:  # Otherwise an exit is that of the process which the worker has ended.
+        call = state_of(self)
+        if not call.stopped_as:  # Otherwise an exit is that of the process which the worker has ended.
             if _conclude_if_lost_after_raising(self, error_in(exc_info)):
                 return None
             exc_info = storable(exc_info)
-            if not self.arpeggio_has_ended:
-                self.arpeggio_conclusion.kills.explain(exc_info, error_in(exc_info), self.arpeggio_kills_before)
+            if not call.has_ended:
+                self.arpeggio_conclusion.kills.explain(exc_info, error_in(exc_info), call.kills_before)
                 _forbid_second_run(self, error_in(exc_info))
         ending = ending_by(exc_info, was_traced=kwargs.get('return_ok', False))
         # For a task that has raised this error, Celery would end the whole worker, with the message unsettled.
@@ -108,7 +93,7 @@ class WatchedRequest(Request):
         return _end(self, ending, super()._announce_revoked, reason, *args, **kwargs)
 
     def _announce_cancelled(self, *args: Any, **kwargs: Any) -> Any:
-        if self.arpeggio_is_in_hooks:  # Celery would store RETRY over its outcome.
+        if state_of(self).is_in_hooks:  # Celery would store RETRY over its outcome.
             return None
         return _end(self, Ending('Requeued'), super()._announce_cancelled, *args, **kwargs)
 
@@ -126,8 +111,8 @@ class WatchedRequest(Request):
 
     def acknowledge(self) -> None:
         # An early acknowledgement waits until the call leaves its batch, which may end without an outcome for it.
-        is_deferred = state_of(self).batch and not self.arpeggio_has_ended
-        if not is_deferred and _is_due(self, Settlement.ACKNOWLEDGE):
+        call = state_of(self)
+        if (not call.batch or call.has_ended) and _is_due(self, Settlement.ACKNOWLEDGE):
             super().acknowledge()
 
     def reject(self, requeue: bool = False) -> None:
@@ -135,8 +120,9 @@ class WatchedRequest(Request):
             super().reject(requeue)
 
     def send_event(self, type: str, **fields: Any) -> Any:
-        if self.arpeggio_ending:
-            self.arpeggio_ending.events.add(type)
+        ending = state_of(self).ending
+        if ending:
+            ending.events.add(type)
         return super().send_event(type, **fields)
 
 
@@ -171,10 +157,10 @@ def _conclude_if_lost_after_raising(request: WatchedRequest, error: BaseExceptio
 
 def conclude_if_ended(request: WatchedRequest) -> bool:
     """Concludes a task whose process has noted its end, and has not reported it. Returns whether there is a note."""
-    hooks = None if request.arpeggio_has_ended else request.arpeggio_conclusion.final_hooks
+    hooks = None if state_of(request).has_ended else request.arpeggio_conclusion.final_hooks
     ending = hooks.ending_of(request) if hooks else None
     if ending:
-        request.arpeggio_is_in_hooks = request._already_cancelled = True
+        state_of(request).is_in_hooks = request._already_cancelled = True
         ending.state = _state_of_success(request) if ending.state == 'Returned' else ending.state
         # An app may want a failed message to go to its dead-letter exchange.
         is_rejected = ending.has_failed() and not _acknowledges_failures(request.task)
@@ -204,13 +190,12 @@ def _state_of_success(request: WatchedRequest) -> str:
 
 
 def _end(request: WatchedRequest, ending: Ending, celerys_part: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
-    conclusion = request.arpeggio_conclusion
-    if request.arpeggio_has_ended:
+    conclusion, call = request.arpeggio_conclusion, state_of(request)
+    if call.has_ended:
         if not ending.is_early:
             conclusion.on_code_stopped(request)
         return celerys_part(*args, **kwargs)
-    request.arpeggio_has_ended, request.arpeggio_ending = True, ending
-    ending.state = request.arpeggio_stopped_as or ending.state
+    call.end(ending)
     conclusion.begin(request, ending)
     try:
         return celerys_part(*args, **kwargs)
@@ -223,7 +208,7 @@ def _end(request: WatchedRequest, ending: Ending, celerys_part: Callable[..., An
 
 def _is_due(request: WatchedRequest, settlement: Settlement) -> bool:
     """Whether the message is to be settled now."""
-    ending = request.arpeggio_ending
+    ending = state_of(request).ending
     if request.acknowledged:
         return False
     if ending:
@@ -236,11 +221,11 @@ def _is_due(request: WatchedRequest, settlement: Settlement) -> bool:
 @contextlib.contextmanager
 def _stopping(request: WatchedRequest, state: str) -> Iterator[None]:
     """With greenlets, the task may end before Celery has announced why."""
-    before = request.arpeggio_stopped_as
+    before = state_of(request).stopped_as
     if request.time_start:
-        request.arpeggio_stopped_as = before or state
+        state_of(request).stop_as(state)
     try:
         yield
     except NotImplementedError:  # A pool of threads: the task goes on.
-        request.arpeggio_stopped_as = before
+        state_of(request).stopped_as = before
         raise

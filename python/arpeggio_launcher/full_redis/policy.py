@@ -19,6 +19,7 @@ from redis.exceptions import ResponseError
 
 from ..connections.addresses import address_of, addresses_of
 from ..connections.servers import Servers
+from ..context_state import edit_state
 from ..pod_status import log
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
 from .client_limit import describe_client_limit, prefer_open_connections
@@ -39,9 +40,7 @@ from .time_limits import MemoryWaits
 if TYPE_CHECKING:
     from celery.backends.redis import RedisBackend
     from kombu.transport.redis import Channel
-    from redis import Connection, ConnectionPool
-
-    from ..consuming.in_flight_record import InFlightRecord
+    from redis import Connection, ConnectionPool, Redis
 
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.1, 2.0
 PUSH_COMMANDS = ('LPUSH', 'RPUSH')
@@ -59,18 +58,18 @@ MAX_APP_COMMAND_ARGS = 4_000
 
 
 class FullRedis:
-    def __init__(self, servers: Servers, in_flight: InFlightRecord, pool_type: str) -> None:
+    def __init__(self, servers: Servers, broker: Redis, messages_key: str, pool_type: str) -> None:
         self.waits = MemoryWaits(pool_type)
-        self._in_flight = in_flight
+        self._broker, self._messages_key = broker, messages_key
         self._results_url = servers.results_url
         self._broker_addresses = addresses_of(servers.broker_url)
-        self._broker_key, self._results_key = in_flight.prefix + 'arp:probe', servers.results_prefix + 'arp:probe'
-        self._broker_server = _server_of(in_flight.client.connection_pool)
+        self._broker_key, self._results_key = servers.broker_prefix + 'arp:probe', servers.results_prefix + 'arp:probe'
+        self._broker_server = _server_of(broker.connection_pool)
         self._results_server = _server_of(servers.connect_to_results().connection_pool)
         self.has_two_servers = self._broker_server != self._results_server
         # The process and the thread of Celery's consumer.
         self._consumer: tuple[int, int] | None = None
-        handle_refusals(in_flight.client.connection_pool, self._write_in_flight_record)
+        handle_refusals(broker.connection_pool, self._write_in_flight_record)
 
     def record_consumer_thread(self, **_: object) -> None:
         self._consumer = os.getpid(), threading.get_ident()
@@ -200,20 +199,21 @@ class FullRedis:
         request = current_task.request if current_task else None
         if request is None or not request.id:
             return False
-        if not hasattr(request, 'arpeggio_message_bytes'):
-            task_id, entries = str(request.id).encode(), self._in_flight.client.hvals(self._in_flight.messages_key)
+        state = edit_state(request)
+        if state.message_bytes is None:
+            task_id, entries = str(request.id).encode(), self._broker.hvals(self._messages_key)
             # Other messages may name this task, as their parent for example.
-            request.arpeggio_message_bytes = min((len(each) for each in entries if task_id in each), default=0)
+            state.message_bytes = min((len(each) for each in entries if task_id in each), default=0)
         # A value that replaces another counts once, so a task may report its progress any number of times.
-        written = dict(getattr(request, 'arpeggio_written_bytes', {'': 0}))
+        written = dict(state.written_bytes or {'': 0})
         for command_args, _ in call.commands:
             if command_args[0] in SET_COMMANDS:
                 written[repr(command_args[1])] = _bytes_of(command_args)
             elif command_args[0] != 'PUBLISH':
                 written[''] += _bytes_of(command_args)
-        if sum(written.values()) > request.arpeggio_message_bytes:
+        if sum(written.values()) > state.message_bytes:
             return False
-        request.arpeggio_written_bytes = written
+        state.written_bytes = written
         return True
 
 

@@ -6,22 +6,21 @@ from __future__ import annotations
 
 import sys
 import time
-from typing import TYPE_CHECKING, Any, Iterator
+from collections import deque
+from typing import Any, Iterator
 
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 
 from .. import shared_with_operator as shared
 from ..consuming.call_state import state_of
+from ..consuming.instructions import Instructions
 from ..consuming.running_tasks import is_merged, running_requests
 from ..pod import Pod
 from ..pod_status import log
 from ..startup.devices import Devices
 from ..startup.wait_until_fixed import refuse_while
 from .monitor import Lines
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
 
 # An older reading may be of other tasks. The thread that reads them waits while a task blocks a greenlet pool.
 MAX_AGE_SECONDS = 1
@@ -48,15 +47,15 @@ class GpuWatch:
     def report(self) -> dict[str, Any]:
         return self._report
 
-    def follow_for_ever(self, parts: WorkerParts, consumer: Consumer) -> None:
+    def follow_for_ever(self, instructions: Instructions, samples: deque[dict[str, Any]], consumer: Consumer) -> None:
         while self._monitor and 'hasStopped' not in self._report:
             reading = self._receive(None)
             if self._pod.gpus['isRequired'] and self._fault():
                 log('this pod takes no more tasks, because it has lost a GPU; delete it once its tasks have ended')
-                parts.lease.instructions.has_lost_gpu = True
+                instructions.has_lost_gpu = True
                 self._report = {**self._report, 'hasStopped': True}
             elif reading and time.monotonic() - reading['at'] < MAX_AGE_SECONDS:
-                parts.record.gpu_samples.extend(self._samples_of(reading['devices'], consumer))
+                samples.extend(self._samples_of(reading['devices'], consumer))
 
     def _receive(self, timeout_seconds: float | None) -> dict[str, Any] | None:
         """Takes the monitor's latest report, and returns the reading that came with it."""

@@ -26,7 +26,7 @@ if TYPE_CHECKING:
     from celery.worker.request import Request
     from redis import Redis
 
-    from ..endings.ending import Ending
+    from ..ending import Ending
 
 # The state of a log, by the state of the attempt. Any other state is a success.
 STATES = {'Raised': 'Failed', 'Rejected': 'Failed', 'Retrying': 'Retried', 'Requeued': 'Requeued', 'Stopped': 'Revoked'}

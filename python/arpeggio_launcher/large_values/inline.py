@@ -15,11 +15,9 @@ from kombu.exceptions import EncodeError
 from kombu.utils.json import dumps
 
 from .. import shared_with_operator as shared
+from ..context_state import edit_state
 from .binary import encode_result, encode_rows, is_list, items_of
 from .dict_keys import with_typed_keys
-
-# The attribute of a request that has its `EncodedResult` while that is being stored.
-ENCODED_RESULT = 'arpeggio_encoded_result'
 
 
 class EncodedResult(NamedTuple):
@@ -43,11 +41,11 @@ class EncodedResult(NamedTuple):
 @contextlib.contextmanager
 def arrays_encoded(request: Context, result: object) -> Iterator[None]:
     """The result itself stays as it is, for an app's own result backend. Raises EncodeError."""
-    setattr(request, ENCODED_RESULT, _encoded(result, request.get(shared.ARRAYS_HEADER)))
+    edit_state(request).encoded_result = _encoded(result, request.get(shared.ARRAYS_HEADER))
     try:
         yield
     finally:
-        delattr(request, ENCODED_RESULT)
+        edit_state(request).encoded_result = None
 
 
 def drop_frames(refusal: BaseException) -> None:

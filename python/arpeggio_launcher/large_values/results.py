@@ -20,9 +20,9 @@ from kombu.utils.json import dumps, loads
 from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.refused_writes import refused_writes
+from ..context_state import edit_state, read_state
 from ..step_ids import is_step_id
 from .binary import encode_result, is_list
-from .inline import ENCODED_RESULT
 from .memory_files import MAX_BYTES, OUTPUT, open_file, write_values
 from .preview import preview_of
 from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, run_of, with_retries
@@ -34,10 +34,10 @@ if TYPE_CHECKING:
 PAUSES_SECONDS = (0.25, 1, 4, 15, 40, 60, 60, 60, 60)
 # The last try and the storing of the failure need time before a time limit ends the task.
 SPARE_SECONDS = 2
-# The attribute of a request whose result the main process stores.
-HANDED_OVER = 'arpeggio_is_handed_over'
+# Stands for a result that the main process stores.
+HANDED_OVER = object()
 # What a task's process stores or sends together with its result.
-BESIDE_RESULT = ('chord', 'children', 'arpeggio_claims', 'arpeggio_gathers', shared.CLEARED_FIELD)
+BESIDE_RESULT = ('chord', 'children', 'arpeggio_gathers', shared.CLEARED_FIELD)
 # These headers say whether and where the result of a step is stored.
 RESULT_HEADERS = (
     shared.KEY_HEADER,
@@ -104,7 +104,7 @@ class LargeResults:
         return store_result(backend, task_id, result, state, traceback=traceback, request=request, **kwargs)
 
     def _refer_to(self, backend: RedisBackend, result: Any, request: Context) -> object:
-        wants_binary, encoded = request.get(shared.BINARY_HEADER), request.get(ENCODED_RESULT)
+        wants_binary, encoded = request.get(shared.BINARY_HEADER), read_state(request).encoded_result
         if encoded:
             content, is_binary = encoded.content, encoded.is_binary
         elif wants_binary:
@@ -146,7 +146,7 @@ class LargeResults:
     def _is_large(self, backend: RedisBackend, size: int, request: Context) -> bool:
         """Whether a result is large by itself, or as part of its list (`core/celery/values/join-header.ts`)."""
         above, join = request.get(shared.VALUES_ABOVE_HEADER), request.get(shared.JOIN_HEADER)
-        if request.get(ENCODED_RESULT) and _may_store_arrays(request):
+        if read_state(request).encoded_result and _may_store_arrays(request):
             above = above or request.get(shared.ARRAYS_HEADER)['most']
         if (above and size > above) or (join and size > join['most']):
             return True
@@ -200,12 +200,12 @@ class LargeResults:
 
 def _hand_over(request: Context, upload: Upload, content: bytes) -> bool:
     """Leaves the result to the main process, if that has offered it and needs nothing else of this request."""
-    is_plain = is_step_id(request.id) and not any(map(request.get, BESIDE_RESULT))
+    is_plain = is_step_id(request.id) and not (read_state(request).claims or any(map(request.get, BESIDE_RESULT)))
     file = open_file(request, OUTPUT) if is_plain and len(content) <= MAX_BYTES else None
     if file:
         with file, contextlib.suppress(OSError):
             write_values(file, [(json.dumps(upload), content)])
-            setattr(request, HANDED_OVER, True)
+            edit_state(request).is_handed_over = True
             return True
     return False
 
@@ -225,12 +225,12 @@ def record_time_limit(task: Task, **_: object) -> None:
     hard, soft = task.request.timelimit or (None, None)
     limits = [limit for limit in (hard or task.time_limit, soft or task.soft_time_limit) if limit]
     if limits:
-        task.request.arpeggio_limit_at = time.monotonic() + min(limits)
+        edit_state(task.request).limit_at = time.monotonic() + min(limits)
 
 
 def pauses_within_limit(request: Context) -> Sequence[float]:
     """The tries end before the task's time limit, so that its failure names the store and not the limit."""
-    remaining = request.get('arpeggio_limit_at', float('inf')) - time.monotonic() - SPARE_SECONDS
+    remaining = read_state(request).limit_at - time.monotonic() - SPARE_SECONDS
     return PAUSES_SECONDS[: sum(total < remaining for total in itertools.accumulate(PAUSES_SECONDS))]
 
 

@@ -29,10 +29,10 @@ from ..consuming.instructions import Instructions
 from ..consuming.intake import is_shutting_down
 from ..consuming.rate_limits import RateLimits
 from ..consuming.running_tasks import is_merged, requests_in_work
-from ..endings.ending import Ending
-from ..endings.raised_errors import brief, message_of
+from ..ending import Ending
 from ..pod import Pod
 from ..pod_status import log, report_termination
+from ..raised_errors import brief, message_of
 from ..step_ids import call_of
 
 LIMITS = shared.HEALTH_REPORT_LIMITS

@@ -12,19 +12,22 @@ import re
 import signal
 import sys
 import time
-from typing import TYPE_CHECKING, Any, Callable
+from dataclasses import dataclass
+from typing import Any, Callable, Iterable
 
 from celery.worker import state
 from celery.worker.request import Request
 
+from ..attempts.stopping import Withdrawals
 from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.call_state import state_of
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake
 from ..consuming.running_tasks import running_requests
+from ..pod import Pod
 from ..pod_status import log
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
+from .process_replacement import ProcessReplacement
 
 # A task that has run for less cannot be near its kill time.
 MIN_RUNNING_SECONDS = 20
@@ -33,19 +36,26 @@ PROBE_SECONDS = 5
 PROBE_SIGNAL = 61
 
 
+@dataclass(eq=False)
 class KillTimes:
-    def __init__(self, parts: WorkerParts) -> None:
-        self._parts = parts
+    pod: Pod
+    intake: Intake
+    in_flight: InFlightRecord
+    withdrawals: Withdrawals
+    replacement: ProcessReplacement
+    # The terminated requests whose code still runs.
+    stopping: Iterable[Request]
+    on_code_stopped: Callable[[Request], None]
 
     def enforce(self) -> None:
         """Called periodically in the main process."""
-        parts, pod = self._parts, self._parts.pod
+        pod = self.pod
         is_prefork = pod.pool_type == 'prefork'
         if not (is_prefork or pod.pool_type == 'solo' or (pod.pool_type == 'threads' and pod.slots == 1)):
             return
-        for request in list(parts.conclusion.stopping) if is_prefork else running_requests():
+        for request in list(self.stopping) if is_prefork else running_requests():
             is_old = time.time() - (request.time_start or time.time()) > MIN_RUNNING_SECONDS
-            kill_time = parts.withdrawals.kill_time_of(request) if is_old else None
+            kill_time = self.withdrawals.kill_time_of(request) if is_old else None
             if kill_time is None:
                 continue
             seconds_left = kill_time - cluster_clock.now_ms() / 1000
@@ -61,7 +71,7 @@ class KillTimes:
         def answer(*_: object) -> None:
             if sys.exc_info()[1] is not None:
                 signal.signal(PROBE_SIGNAL, signal.SIG_IGN)
-                self._parts.intake.has_stopped = True  # It could not answer for another task.
+                self.intake.has_stopped = True  # It could not answer for another task.
 
         signal.signal(PROBE_SIGNAL, answer)
         start(child, *args, **kwargs)
@@ -71,22 +81,21 @@ class KillTimes:
             return
         os.kill(request.worker_pid, PROBE_SIGNAL if seconds_left > 0 else signal.SIGKILL)
         if seconds_left <= 0:
-            self._parts.conclusion.on_code_stopped(request)
+            self.on_code_stopped(request)
             self._count(request)
 
     def _restart_worker(self, request: Request) -> None:
-        parts = self._parts
-        parts.intake.has_stopped = True
+        self.intake.has_stopped = True
         self._count(request)
         with contextlib.suppress(*REDIS_ERRORS):
             request._announce_revoked('terminated', True, signal.SIGKILL, False)
-            parts.conclusion.on_code_stopped(request)
-            parts.in_flight.forget(parts.intake.tag_of(request))  # Celery's loop will not acknowledge it.
-        parts.replacement.restart_at_once(lost=set())
+            self.on_code_stopped(request)
+            self.in_flight.forget(self.intake.tag_of(request))  # Celery's loop will not acknowledge it.
+        self.replacement.restart_at_once(lost=set())
 
     def _count(self, request: Request) -> None:
         log(f'{request.name}[{request.id}] is killed, because it did not stop after a cancel or its timeLimit')
-        self._parts.replacement.count(request.name)
+        self.replacement.count(request.name)
 
 
 def _has_raised(pid: int) -> bool:
@@ -99,5 +108,6 @@ def _has_raised(pid: int) -> bool:
 
 def _handles_exception(request: Request) -> bool:
     """Python shows the exceptions of other threads from 3.10 on, as tuples before 3.12."""
-    handled = getattr(sys, '_current_exceptions', dict)().get(request.arpeggio_thread)
+    by_thread: dict[int, Any] = getattr(sys, '_current_exceptions', dict)()
+    handled = by_thread.get(state_of(request).thread)
     return (handled[1] if isinstance(handled, tuple) else handled) is not None

@@ -30,8 +30,11 @@ from ..startup.native_threads import allocate_lock, start_new_thread
 from ..suspects.causes import record_cause
 
 if TYPE_CHECKING:
+    from ..consuming.in_flight_record import InFlightRecord
+    from ..consuming.intake import Intake
+    from ..pod import Pod
     from ..startup.restart import Command
-    from ..worker_parts import WorkerParts
+    from ..stop_notice import StopNotice
 
 # How many restarts in a row came without a successful task since the one before.
 FUTILE_VARIABLE = 'ARPEGGIO_FUTILE_RESTARTS'
@@ -44,9 +47,12 @@ IDLE_CHECK_SECONDS = 1
 
 
 class ProcessReplacement:
-    def __init__(self, parts: WorkerParts) -> None:
-        self._parts = parts
-        self._path = f'{parts.pod.state_folder}/arpeggio-replacements-{parts.pod.uid}'
+    def __init__(
+        self, pod: Pod, intake: Intake, in_flight: InFlightRecord, stop_notice: StopNotice, close: Callable[[], None]
+    ) -> None:
+        self._pod, self._intake, self._in_flight = pod, intake, in_flight
+        self._stop_notice, self._close_worker = stop_notice, close
+        self._path = f'{pod.state_folder}/arpeggio-replacements-{pod.uid}'
         self._futile = int(os.environ.get(FUTILE_VARIABLE, -1))
         self._resume_at = time.monotonic() + min(2**self._futile, MAX_BACKOFF_SECONDS) if self._futile > 0 else 0
         self._ended_at = 0.0
@@ -62,21 +68,21 @@ class ProcessReplacement:
     def max_slots(self) -> int:
         """A worker that backs off still loads, and its start returns the tasks of the one before to their queues."""
         is_backing_off = self._resume_at and time.monotonic() < self._resume_at
-        return 0 if is_backing_off or self._parts.intake.has_stopped else sys.maxsize
+        return 0 if is_backing_off or self._intake.has_stopped else sys.maxsize
 
     def replace_after(self, task: str, task_id: str, cuda_error: str) -> None:
         """Runs where the task ran. Only the first call counts."""
         if self.last_task_id is None:
             part = 'CUDA context' if cuda_error.startswith('CUDA_') else 'vLLM engine'
             self.last_task_id, self._cause = task_id, f'the {part} was dead after {task} ({cuda_error})'
-            self._parts.intake.has_stopped = True
+            self._intake.has_stopped = True
             log(f'the process of {task}[{task_id}] is replaced, because its {part} is dead ({cuda_error})')
             self.count(task, cudaError=cuda_error)
 
     def replace_while_idle(self, cuda_error: str) -> None:
         if self.last_task_id is None:
             self.last_task_id, self._cause = '', f'the CUDA context was dead ({cuda_error})'
-            self._parts.intake.has_stopped = True
+            self._intake.has_stopped = True
             log(f'an idle process is replaced, because its CUDA context is dead ({cuda_error})')
 
     def count(self, task: str, **details: str) -> None:
@@ -93,16 +99,18 @@ class ProcessReplacement:
             return dict(json.load(file))
         return {}
 
-    def exit_before_next_job(self, start: Callable[..., None], child: Any, *args: Any, **kwargs: Any) -> None:
+    def exit_before_next_job(
+        self, check_while_idle: Callable[[], None], start: Callable[..., None], child: Any, *args: Any, **kwargs: Any
+    ) -> None:
         """Runs in a new child of the prefork pool. It leaves as it does for `worker_max_tasks_per_child`."""
-        receive, parts, is_polling = child.wait_for_job, self._parts, uses_mps()
+        receive, is_polling = child.wait_for_job, uses_mps()
 
         def wait_for_job() -> Any:
             has_job = not is_polling
-            while not (has_job or parts.intake.has_stopped):
+            while not (has_job or self._intake.has_stopped):
                 has_job = child.inq._reader.poll(IDLE_CHECK_SECONDS)
-                parts.dead_contexts.check_while_idle()
-            return sys.exit(EX_RECYCLE) if parts.intake.has_stopped else receive()
+                check_while_idle()
+            return sys.exit(EX_RECYCLE) if self._intake.has_stopped else receive()
 
         child.wait_for_job = wait_for_job
         start(child, *args, **kwargs)
@@ -123,18 +131,18 @@ class ProcessReplacement:
 
     def restart_at_once(self, lost: set[Request]) -> NoReturn:
         """The operator requeues what the worker holds, when the next one registers. Only `lost` count as attempts."""
-        parts, in_flight = self._parts, self._parts.in_flight
+        in_flight = self._in_flight
         self.has_abandoned_tasks = True
         with contextlib.suppress(*REDIS_ERRORS):
-            in_flight.mark_all_waiting(but={parts.intake.tag_of(each) for each in lost})
+            in_flight.mark_all_waiting(but={self._intake.tag_of(each) for each in lost})
             if lost:
-                record_cause(in_flight.client, in_flight.prefix, parts.pod.uid, in_flight.start, self._cause)
-        parts.close()
+                record_cause(in_flight.client, in_flight.prefix, self._pod.uid, in_flight.start, self._cause)
+        self._close_worker()
         self._exit(1 if lost else 0)
 
     def restart_if_replaced(self) -> None:
         """Call it when Celery has ended. Returns if the worker is to exit instead."""
-        if self._parts.intake.has_stopped and not self._parts.stop_notice.is_stopping():
+        if self._intake.has_stopped and not self._stop_notice.is_stopping():
             self.has_abandoned_tasks = True
             self._exit(0, threading._shutdown)  # type: ignore[attr-defined]
 
@@ -162,7 +170,7 @@ class ProcessReplacement:
             self._restart_or_exit(code)
 
     def _restart_or_exit(self, code: int) -> NoReturn:
-        if self.command and not self._parts.stop_notice.is_stopping():
+        if self.command and not self._stop_notice.is_stopping():
             log('the worker restarts')
             self.command.env[FUTILE_VARIABLE] = str(0 if self.has_succeeded else self._futile + 1)
             self.command.execute()

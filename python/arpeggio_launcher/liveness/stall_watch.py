@@ -13,18 +13,20 @@ import math
 import os
 import signal
 import time
-from typing import TYPE_CHECKING, NamedTuple, NoReturn
+from typing import NamedTuple, NoReturn
 
 from billiard import active_children
 from celery.bootsteps import RUN
 from celery.worker import state
+from redis import Redis
 
-from ..consuming.intake import is_shutting_down
+from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import has_task, requests_in_work
+from ..eta_schedule.schedule import Schedule
+from ..full_redis.time_limits import MemoryWaits
+from ..pod import Pod
 from ..pod_status import log, report_termination
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
+from .main_loop import MainLoop
 
 POLL_SECONDS = 5
 RECONNECT_SECONDS = 30
@@ -46,10 +48,12 @@ class Progress(NamedTuple):
 
 
 class StallWatch:
-    def __init__(self, parts: WorkerParts) -> None:
-        self._parts = parts
-        self._loop = parts.main_loop
-        self._seconds = int(parts.pod.options.get('idleSeconds') or RECONNECT_SECONDS)
+    def __init__(
+        self, pod: Pod, loop: MainLoop, intake: Intake, schedule: Schedule, waits: MemoryWaits, client: Redis
+    ) -> None:
+        self._pod, self._loop, self._intake = pod, loop, intake
+        self._schedule, self._waits, self._client = schedule, waits, client
+        self._seconds = int(pod.options.get('idleSeconds') or RECONNECT_SECONDS)
         self._progress: Progress | None = None
         # The consecutive checks that have found a stall, and those that have also allowed a restart.
         self._stalled = self._restartable = 0
@@ -72,8 +76,8 @@ class StallWatch:
             self._loop.reconnect()
 
     def _find_stall(self) -> Stall | None:
-        loop, intake = self._loop, self._parts.intake
-        taken = sum(state.total_count.values()) + self._parts.schedule.offered
+        loop, intake = self._loop, self._intake
+        taken = sum(state.total_count.values()) + self._schedule.offered
         passes = (loop.passes, loop.consumer.restart_count, id(loop.consumer.connection))
         now = Progress(passes, loop.bytes_transferred(), taken, intake.overdue_fetch())
         before, self._progress = self._progress, now
@@ -96,15 +100,15 @@ class StallWatch:
 
     def _is_waiting_rightly(self) -> bool:
         """Whether the main loop may be running a task, or waiting for a free greenlet, a model or a write to Redis."""
-        pod = self._parts.pod
+        pod = self._pod
         if pod.pool_type == 'solo' and has_task():
             return True
         if pod.pool_type in ('gevent', 'eventlet') and len(state.reserved_requests) >= pod.slots:
             return True
-        return not self._parts.intake.slots() or self._parts.full_redis.waits.is_waiting()
+        return not self._intake.slots() or self._waits.is_waiting()
 
     def _is_idle_while_work_waits(self) -> bool:
-        intake = self._parts.intake
+        intake = self._intake
         try:
             return not intake.is_closed() and not has_task() and intake.work_waits(self._loop.consumer)
         except Exception:
@@ -113,7 +117,7 @@ class StallWatch:
     def _do_servers_answer(self) -> bool:
         """During an outage the loop waits for a connection, and a restart would not help."""
         try:
-            self._parts.in_flight.client.ping()
+            self._client.ping()
             with self._loop.consumer.app.connection_for_read() as connection:
                 connection.ensure_connection(max_retries=0)
         except Exception:

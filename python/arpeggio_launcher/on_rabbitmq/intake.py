@@ -21,6 +21,7 @@ from kombu.message import Message
 
 from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.batch_load import batch_load
+from ..consuming.call_state import state_of
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import Intake, is_shutting_down
@@ -269,8 +270,9 @@ class RabbitIntake(Intake):
 
     def _passes_ahead(self, request: Request) -> bool:
         running, self._ahead_of = self._ahead_of, None
-        request.arpeggio_may_wait = running is not None and running in state.active_requests and self.may_take_ahead()
-        return bool(request.arpeggio_may_wait)
+        passes = running is not None and running in state.active_requests and self.may_take_ahead()
+        state_of(request).passes_ahead = passes
+        return passes
 
     def _begin(self, request: Request) -> None:
         self._dispatched.add(request)
@@ -321,7 +323,7 @@ class RabbitIntake(Intake):
     def _may_batch(self, request: Request) -> bool:
         """A task that may have to wait for its rate or for a suspect needs its entry, which then says that it waits."""
         # Only the claim script enforces the cordon.
-        if self._instructions.is_ejected or self._instructions.skipped_task or vars(request).get('arpeggio_may_wait'):
+        if self._instructions.is_ejected or self._instructions.skipped_task or state_of(request).passes_ahead:
             return False
         is_near_suspect = self._isolation.running or self._isolation.waiting
         return not (is_near_suspect or self._consumer.task_buckets.get(request.task.name))

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Iterator, cast
+from typing import Iterator
 
 from celery.worker import control
 
 from ..connections.addresses import addresses_of
 from ..connections.changing_servers import ChangingServers
+from ..consuming.in_flight_record import InFlightRecord
+from ..liveness.lease import Lease
 from ..replacing import Replacement, rely_on, wrap
 from . import deadlines
 from .control_messages import ControlMessages
@@ -22,19 +24,18 @@ from .revokes_in_outage import RevokesInOutage
 from .unavailable_queues import declare_available, probe_before_consuming, reconnect_if_unavailable
 from .unresponsive_redis import UnresponsiveRedis
 
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
-
 
 class RabbitReplacements:
-    def __init__(self, parts: WorkerParts, servers: ChangingServers) -> None:
-        self._parts = parts
+    def __init__(
+        self, broker_url: str, servers: ChangingServers, in_flight: InFlightRecord, intake: KeyedIntake, lease: Lease
+    ) -> None:
+        self._lease = lease
         self._servers = servers
-        self._addresses = addresses_of(parts.servers.broker_url)
+        self._addresses = addresses_of(broker_url)
         # These also wrap attributes that both brokers need.
-        self.intake = cast(KeyedIntake, parts.intake)
-        self.revokes = RevokesInOutage(parts.in_flight, parts.intake)
-        self.unresponsive_redis = UnresponsiveRedis(parts.in_flight.client)
+        self.intake = intake
+        self.revokes = RevokesInOutage(in_flight, intake)
+        self.unresponsive_redis = UnresponsiveRedis(in_flight.client)
         self.reconnect_if_unavailable = reconnect_if_unavailable
 
     def __iter__(self) -> Iterator[Replacement]:
@@ -52,7 +53,7 @@ class RabbitReplacements:
         # Accepts an existing queue with other arguments.
         yield wrap(
             'kombu.transport.pyamqp:Channel.queue_declare(self, queue, passive, durable, exclusive, auto_delete)',
-            ExistingQueues(self._parts.lease).declare_or_accept,
+            ExistingQueues(self._lease).declare_or_accept,
         )
         # Skips the queues whose node is away.
         yield wrap('kombu:Consumer.declare(self)', declare_available)

@@ -9,16 +9,15 @@ entries. So all pods share one, from which the operator learns the app's separat
 from __future__ import annotations
 
 import contextlib
-from typing import TYPE_CHECKING, Callable
+from typing import Callable
 
 from celery import signals
 from celery.utils.nodenames import gethostname, worker_direct
 from kombu.transport.redis import Channel
 
 from ..connections.redis_errors import REDIS_ERRORS
-
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
+from ..consuming.in_flight_record import InFlightRecord
+from ..pod import Pod
 
 
 def bind_under_shared_name(
@@ -36,7 +35,8 @@ def bind_under_shared_name(
 
 
 def unbind_direct_queue_at_shutdown(
-    parts: WorkerParts,
+    pod: Pod,
+    in_flight: InFlightRecord,
     bind: Callable[..., None],
     channel: Channel,
     exchange: str,
@@ -45,15 +45,15 @@ def unbind_direct_queue_at_shutdown(
     queue: str,
 ) -> None:
     bind(channel, exchange, routing_key, pattern, queue)
-    is_of_this_pod = gethostname().partition('.')[0] in parts.pod.command_name  # Other pods need a shared name's entry.
-    names = [parts.pod.node_name, *([parts.pod.command_name] if is_of_this_pod else [])]
+    is_of_this_pod = gethostname().partition('.')[0] in pod.command_name  # Other pods need a shared name's entry.
+    names = [pod.node_name, *([pod.command_name] if is_of_this_pod else [])]
     if all(queue != worker_direct(name).name for name in names):
         return
-    key = parts.servers.broker_prefix + channel.keyprefix_queue % (exchange,)
+    key = in_flight.prefix + channel.keyprefix_queue % (exchange,)
     entry = channel.sep.join([routing_key, pattern or '', queue])
 
     def unbind(**_: object) -> None:
         with contextlib.suppress(*REDIS_ERRORS):
-            parts.lease.in_flight.client.srem(key, entry)
+            in_flight.client.srem(key, entry)
 
     signals.worker_shutdown.connect(unbind, weak=False, dispatch_uid=entry)

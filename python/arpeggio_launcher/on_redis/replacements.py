@@ -3,38 +3,46 @@
 from __future__ import annotations
 
 from functools import partial
-from typing import TYPE_CHECKING, Iterator, cast
+from typing import Callable, Iterator
 
 import kombu
 
 from ..connections.sentinel_broadcasts import publish_events_to_both, subscribe_to_both
+from ..connections.servers import Servers
 from ..connections.silent_redis import check_broadcasts, check_claim, send_heartbeat_once
+from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.refused_consumer import skip_if_refused
 from ..eta_schedule.entries import EntriesOnRedis
+from ..pod import Pod
 from ..replacing import Replacement, rely_on, wrap
 from .channel_check import ping_on_publishing_connection
 from .closed_sockets import poll_open_sockets, remember_socket
 from .free_slots import FreeSlots
 from .intake import RedisIntake
+from .loop_connection import LoopConnection
 from .lost_connection import mark_as_unbegun
 from .pod_bindings import bind_under_shared_name, unbind_direct_queue_at_shutdown
 
-if TYPE_CHECKING:
-    from ..worker_parts import WorkerParts
 
-
-def replacements_for_redis(parts: WorkerParts) -> Iterator[Replacement]:
-    intake = cast(RedisIntake, parts.intake)
-    yield from _fetching(parts, intake)
+def replacements_for_redis(
+    pod: Pod,
+    servers: Servers,
+    in_flight: InFlightRecord,
+    intake: RedisIntake,
+    entries: EntriesOnRedis,
+    loop_connection: LoopConnection,
+    reconnect_soon: Callable[..., None],
+) -> Iterator[Replacement]:
+    yield from _fetching(pod, intake, entries)
     yield from _settling(intake)
-    yield from _connections(parts)
+    yield from _connections(pod, servers, in_flight, loop_connection, reconnect_soon)
     for name in ('_q_for_pri', '_get_message_priority', '_in_poll', '_fanout_queues'):
         yield rely_on(f'kombu.transport.redis:Channel.{name}')
     yield rely_on('kombu.transport.redis:QoS._delivered')
 
 
-def _fetching(parts: WorkerParts, intake: RedisIntake) -> Iterator[Replacement]:
-    slots = FreeSlots(intake, parts.pod)
+def _fetching(pod: Pod, intake: RedisIntake, entries: EntriesOnRedis) -> Iterator[Replacement]:
+    slots = FreeSlots(intake, pod)
     # These two claim messages atomically instead of popping them.
     yield wrap('kombu.transport.redis:Channel._brpop_start(self, timeout)', intake.fetch_if_due)
     yield wrap('kombu.transport.redis:Channel._brpop_read(self)', intake.read_reply)
@@ -44,10 +52,7 @@ def _fetching(parts: WorkerParts, intake: RedisIntake) -> Iterator[Replacement]:
     yield wrap('kombu.transport.redis:MultiChannelPoller.on_readable(self, fileno)', slots.read_and_set_timer)
     yield wrap('kombu.transport.redis:Transport.drain_events(self, connection, timeout)', slots.drain_briefly)
     # Records the queue of a delayed message.
-    yield wrap(
-        'kombu.transport.redis:Transport._deliver(self, message, queue)',
-        cast(EntriesOnRedis, parts.entries).record_queue,
-    )
+    yield wrap('kombu.transport.redis:Transport._deliver(self, message, queue)', entries.record_queue)
     # Skips messages that the claim script has recorded.
     yield wrap('kombu.transport.redis:QoS.append(self, message, delivery_tag)', intake.count_as_delivered)
 
@@ -71,29 +76,35 @@ def _settling(intake: RedisIntake) -> Iterator[Replacement]:
     )
 
 
-def _connections(parts: WorkerParts) -> Iterator[Replacement]:
+def _connections(
+    pod: Pod,
+    servers: Servers,
+    in_flight: InFlightRecord,
+    loop_connection: LoopConnection,
+    reconnect_soon: Callable[..., None],
+) -> Iterator[Replacement]:
     # Opens no connection for consuming until the channel consumes.
     yield wrap('kombu.transport.redis:Channel.__init__(self)', ping_on_publishing_connection)
     # Gives the channels one connection for what the main loop sends.
-    yield wrap('kombu.transport.redis:Channel._create_client(self, asynchronous)', parts.loop_connection.create_client)
+    yield wrap('kombu.transport.redis:Channel._create_client(self, asynchronous)', loop_connection.create_client)
     # Leaves no binding behind for each pod.
     yield wrap(
         'kombu.transport.redis:Channel._queue_bind(self, exchange, routing_key, pattern, queue)',
         bind_under_shared_name,
-        partial(unbind_direct_queue_at_shutdown, parts),
+        partial(unbind_direct_queue_at_shutdown, pod, in_flight),
     )
     # These two notice that the reply to a claim is lost, or that the subscription for remote control is silent.
     yield wrap('kombu.transport.redis:MultiChannelPoller._register_BRPOP(self, channel)', check_claim)
     yield wrap(
         'kombu.transport.redis:MultiChannelPoller._register_LISTEN(self, channel)',
-        partial(check_broadcasts, parts.main_loop.reconnect_soon),
+        partial(check_broadcasts, reconnect_soon),
     )
     # Keeps a heartbeat from blocking the main loop while Redis is unreachable.
     yield wrap('celery.worker.heartbeat:Heart._send(self, event, retry)', send_heartbeat_once)
     # These two leave out closed sockets, for which eventlet would end the worker.
     yield wrap('kombu.utils.eventio:_select.register(self, fd, events)', remember_socket)
     yield wrap('kombu.utils.eventio:_select.poll(self, timeout)', poll_open_sockets)
-    if parts.servers.broker_sentinels and tuple(kombu.VERSION[:2]) < (5, 4):
+    if servers.broker_sentinels and tuple(kombu.VERSION[:2]) < (5, 4):
         # These two exchange broadcasts with clients and monitors of the same kombu.
         yield wrap('kombu.transport.redis:SentinelChannel._subscribe(self)', subscribe_to_both)
         yield wrap(

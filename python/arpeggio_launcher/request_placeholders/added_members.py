@@ -14,7 +14,8 @@ from celery.canvas import Signature
 from celery.exceptions import Ignore
 from kombu.utils.uuid import uuid
 
-from ..endings.ending import REPLACED_BY
+from ..context_state import edit_state
+from ..ending import REPLACED_BY
 from .placeholders import Placeholder, headers_of
 from .replacement import marked_as_replacement
 
@@ -30,8 +31,9 @@ def add_to_own_chord(add_to_chord: Callable[..., Any], task: Task, sig: Signatur
         request.chord, request.group, request.group_index = _body_for(task), uuid(), 0
         task.backend.set_chord_size(request.group, 1)
     # Celery sorts the values by this number, so they follow the task's own in the order of the calls.
-    own_index, request.arpeggio_added = request.group_index, request.get('arpeggio_added', 0) + 1
-    request.group_index = own_index + request.arpeggio_added
+    own_index, state = request.group_index, edit_state(request)
+    state.added_members += 1
+    request.group_index = own_index + state.added_members
     try:
         added = add_to_chord(task, marked_as_replacement(task, sig), True)
     except NotImplementedError:  # The app keeps its results in a store that cannot add to a chord.

@@ -15,7 +15,7 @@ from celery.canvas import Signature
 from celery.exceptions import Ignore, Retry
 from kombu.utils.uuid import uuid
 
-from ..large_values.inline import ENCODED_RESULT
+from ..context_state import edit_state, read_state
 from ..replacing import Wrapper
 from ..shared_with_operator import (
     ADDED_FIELD,
@@ -38,13 +38,13 @@ def _only_in_steps(wrapper: Callable[[Task, Callable[[], Any]], Any]) -> Wrapper
     def layer(call: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
         is_step = request.get(FOLLOWS_HEADER) or request.get(REPLACES_HEADER) or request.get(CANVAS_HEADER)
         # A task that calls its own function does so with the same request.
-        if not is_step or request.get('arpeggio_inside'):
+        if not is_step or read_state(request).is_in_placeholders:
             return call(task, request, args, kwargs)
-        request.arpeggio_inside = True
+        edit_state(request).is_in_placeholders = True
         try:
             return wrapper(task, lambda: call(task, request, args, kwargs))
         finally:
-            request.arpeggio_inside = False
+            edit_state(request).is_in_placeholders = False
 
     return layer
 
@@ -132,8 +132,9 @@ def report_beside_result(get_meta: Callable[..., Any], backend: RedisBackend, *a
     meta, request = get_meta(backend, *args, **kwargs), kwargs.get('request')
     if meta['status'] != states.SUCCESS or not isinstance(request, Context):
         return meta
-    if hasattr(request, ENCODED_RESULT) and not hasattr(backend, 'is_of_app'):
-        getattr(request, ENCODED_RESULT).write_into(meta)
+    encoded = read_state(request).encoded_result
+    if encoded and not hasattr(backend, 'is_of_app'):
+        encoded.write_into(meta)
     if request.get(GATHERS_HEADER):
         meta['result'], *meta[ADDED_FIELD] = meta['result']
     if request.get(CLEARED_FIELD):

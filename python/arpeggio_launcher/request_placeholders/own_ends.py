@@ -12,35 +12,34 @@ from celery import Task, states
 from celery.app.task import Context
 from celery.exceptions import Ignore, Reject
 
+from ..context_state import edit_state, read_state
 from ..shared_with_operator import CLEARED_FIELD
 from .placeholders import CLEARABLE
-
-HELD = 'arpeggio_own_end'
 
 
 def with_own_end_held(task: Task, call: Callable[[], Any]) -> Any:
     """Stores the task's own end only if Celery stores none. Celery starts nothing after such a task."""
-    request = task.request
-    setattr(request, HELD, None)
+    request, state = task.request, edit_state(task.request)
+    state.holds_own_end, state.held_end = True, None
     try:
         return call()
     except (Ignore, Reject) as error:
-        store = request.get(HELD)
+        store = read_state(request).held_end
         if store and not getattr(error, 'requeue', False):
             setattr(request, CLEARED_FIELD, ' '.join(CLEARABLE))
             store()
         raise
     finally:
-        delattr(request, HELD)
+        state.holds_own_end, state.held_end = False, None
 
 
 def hold_own_end(
     update: Callable[..., None], task: Task, task_id: Any = None, state: Any = None, *args: Any, **kwargs: Any
 ) -> None:
     request = task.request
-    is_of_step = hasattr(request, HELD) and task_id in (None, request.id)
+    is_of_step = read_state(request).holds_own_end and task_id in (None, request.id)
     if is_of_step and state in states.READY_STATES:
-        setattr(request, HELD, lambda: update(task, task_id, state, *args, **kwargs))
+        edit_state(request).held_end = lambda: update(task, task_id, state, *args, **kwargs)
         return
     if is_of_step:
         drop_own_end(request)
@@ -48,5 +47,5 @@ def hold_own_end(
 
 
 def drop_own_end(request: Context) -> None:
-    if hasattr(request, HELD):
-        setattr(request, HELD, None)
+    if read_state(request).holds_own_end:
+        edit_state(request).held_end = None

@@ -13,6 +13,7 @@ from typing import Any, Iterator
 
 from celery.app.task import Context
 
+from ..context_state import edit_state, read_state
 from ..shared_with_operator import CLEARED_FIELD, FOLLOWS_HEADER
 
 CLEARABLE = ('chain', 'callbacks')
@@ -54,8 +55,10 @@ def _placeholders(request: Context, name: str, count: int) -> list[Placeholder]:
 def show(request: Context) -> None:
     follows = request.get(FOLLOWS_HEADER)
     shown = {name: follows[name] for name in CLEARABLE if follows.get(name) and not request.get(name)}
-    request.arpeggio_shown = {name: count for name, count in shown.items() if name not in cleared_of(request)}
-    for name, count in request.arpeggio_shown.items():
+    shown = edit_state(request).shown = {
+        name: count for name, count in shown.items() if name not in cleared_of(request)
+    }
+    for name, count in shown.items():
         setattr(request, name, _placeholders(request, name, count))
     if follows.get('chord') and not request.chord:
         request.chord = Placeholder()
@@ -63,7 +66,8 @@ def show(request: Context) -> None:
 
 def hide(request: Context) -> None:
     """Removes the placeholders and records which were cleared. Raises ChainChanged for any other change."""
-    shown = vars(request).pop('arpeggio_shown', {})
+    state = edit_state(request)
+    shown, state.shown = state.shown or {}, None
     remaining = {name: list(request.get(name) or ()) for name in shown}
     for name in shown:
         setattr(request, name, None)
@@ -77,7 +81,7 @@ def hide(request: Context) -> None:
 
 
 def is_shown(request: Context) -> bool:
-    return 'arpeggio_shown' in vars(request)
+    return read_state(request).shown is not None
 
 
 @contextlib.contextmanager

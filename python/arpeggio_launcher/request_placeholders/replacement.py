@@ -12,7 +12,7 @@ from celery.canvas import Signature, chunks, maybe_signature, xmap, xstarmap
 from celery.exceptions import Ignore
 
 from .. import shared_with_operator as shared
-from ..endings.ending import REPLACED_BY
+from ..ending import REPLACED_BY
 from ..large_values.results import RESULT_HEADERS, may_be_stored
 from ..step_ids import step_header_of, step_id_of
 from .placeholders import headers_of

@@ -12,21 +12,17 @@ from typing import Any
 
 from celery.app.task import Context
 
+from ..context_state import edit_state, read_state
 from ..shared_with_operator import CANVAS_HEADER, CLEARED_FIELD, FOLLOWS_HEADER
 from .placeholders import CLEARABLE, ChainChanged
-
-# The attribute of a request with `chain`, `callbacks` and `chord` as the message had them.
-RECEIVED = 'arpeggio_received'
-# The text of `chain` and `callbacks` at that time. It also shows an edit within one of their signatures.
-RECEIVED_TEXTS = 'arpeggio_received_texts'
 
 
 def remember_successors(request: Context) -> None:
     """Call it before the app's code sees the request."""
-    if not hasattr(request, RECEIVED):
-        received = _successors_in(request)
-        setattr(request, RECEIVED, received)
-        setattr(request, RECEIVED_TEXTS, {name: repr(received[name]) for name in CLEARABLE})
+    state = edit_state(request)
+    if state.received is None:
+        received = state.received = _successors_in(request)
+        state.received_texts = {name: repr(received[name]) for name in CLEARABLE}
 
 
 def _successors_in(request: Context) -> dict[str, Any]:
@@ -34,13 +30,14 @@ def _successors_in(request: Context) -> dict[str, Any]:
 
 
 def has_changed_successors(request: Context) -> bool:
-    return hasattr(request, RECEIVED) and getattr(request, RECEIVED) != _successors_in(request)
+    received = read_state(request).received
+    return received is not None and received != _successors_in(request)
 
 
 def has_edited_successors(request: Context) -> bool:
     """Also notices an edit within a signature."""
-    texts = request.get(RECEIVED_TEXTS)
-    return bool(texts) and any(repr(list(getattr(request, name) or ())) != texts[name] for name in CLEARABLE)
+    texts = read_state(request).received_texts or {}
+    return any(repr(list(getattr(request, name) or ())) != text for name, text in texts.items())
 
 
 def drop_successors(request: Context) -> None:
@@ -53,9 +50,9 @@ def pass_to_engine(request: Context) -> None:
 
     Raises ChainChanged if the task has changed its chain or callbacks in another way than by clearing them.
     """
-    remaining = _successors_in(request)
-    received = vars(request).pop(RECEIVED, remaining)
-    texts = vars(request).pop(RECEIVED_TEXTS, None)
+    remaining, state = _successors_in(request), edit_state(request)
+    received, texts = state.received or remaining, state.received_texts
+    state.received = state.received_texts = None
     drop_successors(request)
     setattr(request, CANVAS_HEADER, None)
     if request.headers:
@@ -71,7 +68,7 @@ def pass_to_engine(request: Context) -> None:
 
 def follows_of(request: Context) -> dict[str, Any]:
     """What follows a step, whether the engine or a worker has sent it."""
-    return request.get(FOLLOWS_HEADER) or _follows_header(**(request.get(RECEIVED) or _successors_in(request)))
+    return request.get(FOLLOWS_HEADER) or _follows_header(**(read_state(request).received or _successors_in(request)))
 
 
 def _follows_header(chain: list[Any], callbacks: list[Any], chord: Any) -> dict[str, Any]:

@@ -15,8 +15,9 @@ from typing import Any, Callable
 from celery import current_task, states
 from celery.backends.base import Backend
 
-from ..endings.raised_errors import message_of, original_of
+from ..context_state import edit_state, read_state
 from ..http_errors import retry_after_ms
+from ..raised_errors import message_of, original_of
 from ..shared_with_operator import MAX_TRACEBACK_CHARACTERS
 from ..step_ids import is_of_workflow
 
@@ -27,7 +28,7 @@ def record_base_classes(
     """Wraps the storing of a failure and of a retry, whose `exc` may be None."""
     request = kwargs.get('request')
     if current_task and request is current_task.request and is_of_workflow(task_id, vars(request)):
-        request.arpeggio_error_fields = _fields_of(exc) if isinstance(exc, BaseException) else {}
+        edit_state(request).error_fields = _fields_of(exc) if isinstance(exc, BaseException) else {}
     mark(backend, task_id, exc, *args, **kwargs)
 
 
@@ -67,7 +68,7 @@ def exported_names(raised: type) -> tuple[str, ...]:
 
 def add_base_classes(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
     meta = get_meta(*args, **kwargs)
-    fields = getattr(kwargs.get('request'), 'arpeggio_error_fields', None)
+    fields = read_state(kwargs.get('request')).error_fields
     if fields and meta['status'] in (states.FAILURE, states.RETRY) and isinstance(meta['result'], dict):
         meta['result'] = {**meta['result'], **fields}
     return meta

@@ -15,6 +15,7 @@ from celery.backends.base import Backend
 from celery.backends.redis import RedisBackend
 
 from .. import shared_with_operator as shared
+from ..context_state import read_state
 from ..large_values.results import Reference
 from ..step_ids import LOST_ERRORS, header_of, step_of_client_id
 from .step_claims import UNRECORDED
@@ -41,7 +42,7 @@ def may_be_repeated(task_id: str, error: object, state: str, request: Any) -> bo
     request = request or failing_bodies.get(task_id)
     if state != states.FAILURE or not step_of_client_id(task_id, request):
         return False
-    if any(verdict == UNRECORDED for _, verdict in (request.get('arpeggio_claims') or {}).values()):
+    if any(verdict == UNRECORDED for _, verdict in (read_state(request).claims or {}).values()):
         return False  # No engine knows this worker-driven run.
     is_lost = type(error).__name__ in LOST_ERRORS and not header_of(request, shared.ON_LOST_HEADER)
     return is_lost or bool(header_of(request, shared.MAY_RETRY_HEADER))

@@ -25,6 +25,7 @@ from arpeggio_celery.effects import is_of_app
 
 from .. import replacing
 from ..connections.redis_errors import REDIS_ERRORS, is_temporary_refusal
+from ..context_state import edit_state, read_state
 from ..shared_with_operator import STORE_IF_FREE_LUA
 
 # Larger results skip the script: it copies its arguments, and Redis serves nobody else meanwhile.
@@ -33,8 +34,6 @@ MAX_BYTES = 1 << 16
 PASSED_BY = ('_store_result', '_get_task_meta_for', 'get', '_set_with_state', 'set', '_set')
 IS_KNOWN_RELEASE = VERSION[:2] <= (5, 7)
 OWN_MODULES = ('celery.backends.base', 'celery.backends.redis', replacing.__name__)
-# The attribute of a task's request that has the hash of what was stored before its retry was sent.
-BEFORE_RETRY = 'arpeggio_stored_before_retry'
 
 _functions_of = operator.attrgetter(*PASSED_BY)
 
@@ -73,7 +72,7 @@ class OneTripResults:
         request: Context | None = None,
         **kwargs: Any,
     ) -> Any:
-        before = getattr(request, BEFORE_RETRY, None) if state == states.RETRY else None
+        before = read_state(request).stored_before_retry if state == states.RETRY else None
         if (state == states.SUCCESS or before is not None) and self.can_store(backend, task_id):
             try:
                 value, key, text = encode_result(backend, task_id, result, state, traceback, request)
@@ -96,7 +95,7 @@ class OneTripResults:
                 stored = task.backend.client.get(task.backend.get_key_for_task(request.id)) or b''
                 if _state_in(task.backend, stored) == states.SUCCESS:
                     stored = b''
-            setattr(request, BEFORE_RETRY, _sha1_of(stored))
+            edit_state(request).stored_before_retry = _sha1_of(stored)
         return retry(task, *args, **kwargs)
 
     def can_store(self, backend: RedisBackend, task_id: object) -> bool:

@@ -17,6 +17,7 @@ from redis.exceptions import ResponseError
 
 from ..connections.redis_errors import REDIS_ERRORS, is_refusal, is_temporary_refusal, reply_in
 from ..connections.refused_writes import refused_writes
+from ..context_state import read_state
 
 CHORD_KEY = b'celery-taskset-meta-'
 # The first key of a script is its fourth word.
@@ -32,7 +33,7 @@ def repeat_read_of_state(get: Callable[..., Any], backend: RedisBackend, key: ob
     """The app's own read gets a lasting refusal, as in Celery. One that follows a task's end belongs to its outcome."""
     if not _is_of_state(backend, key):
         return get(backend, key)
-    is_outcome = current_task and current_task.request.get('arpeggio_has_returned')
+    is_outcome = current_task and read_state(current_task.request).has_returned
     return refused_writes.repeat(lambda: get(backend, key), is_refusal if is_outcome else is_temporary_refusal)
 
 

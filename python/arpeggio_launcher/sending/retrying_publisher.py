@@ -25,6 +25,7 @@ from ..connections.addresses import address_of, addresses_of
 from ..connections.redis_errors import is_refusal, is_temporary_refusal
 from ..connections.refused_writes import refused_writes
 from ..consuming.in_flight_record import InFlightRecord
+from ..context_state import read_state
 from ..pod_status import log
 from .alarms import is_alarm_reported, publish_or_defer
 from .deferred_messages import defer_to_operator, disconnect
@@ -141,7 +142,7 @@ def _is_awaited(error: BaseException, options: dict[str, Any]) -> bool:
     # With an exchange, each attempt could give the other queues a copy.
     if request is None or options.get('exchange'):
         return is_temporary_refusal(error)
-    is_outcome = request.get('arpeggio_has_returned') or request.id == options.get('correlation_id')
+    is_outcome = read_state(request).has_returned or request.id == options.get('correlation_id')
     return is_refusal(error) if is_outcome else is_temporary_refusal(error)
 
 

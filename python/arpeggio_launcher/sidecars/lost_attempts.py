@@ -24,7 +24,7 @@ from .probes import refuses_connections
 if TYPE_CHECKING:
     from ..consuming.in_flight_record import InFlightRecord
     from ..consuming.intake import Intake
-    from ..endings.ending import Ending
+    from ..ending import Ending
     from ..pod import Pod
     from .watch import ServerWatch
 

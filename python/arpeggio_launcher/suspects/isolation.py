@@ -6,7 +6,7 @@ so that another death identifies the task that causes it.
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Mapping, NamedTuple
+from typing import TYPE_CHECKING, Any, Callable, Mapping, NamedTuple
 
 from celery.worker import state
 from celery.worker.request import Request
@@ -14,7 +14,7 @@ from celery.worker.request import Request
 from ..shared_with_operator import DEATHS_KEY, SUSPECT_HEADER
 
 if TYPE_CHECKING:
-    from ..consuming.in_flight_record import InFlightRecord
+    from redis import Redis
 
 
 class Suspicion(NamedTuple):
@@ -25,10 +25,10 @@ class Suspicion(NamedTuple):
 
 
 class Isolation:
-    def __init__(self, in_flight: InFlightRecord) -> None:
-        self._in_flight = in_flight
-        self._client = in_flight.client
-        self._deaths_key = in_flight.prefix + DEATHS_KEY
+    def __init__(self, client: Redis, prefix: str, is_freeing_slots: Callable[[], bool]) -> None:
+        self._is_freeing_slots = is_freeing_slots
+        self._client = client
+        self._deaths_key = prefix + DEATHS_KEY
         self.running: dict[Request, Suspicion] = {}
         self.waiting: list[Request] = []
 
@@ -47,7 +47,7 @@ class Isolation:
         limits = [
             each.concurrency for request, each in self.running.copy().items() if request in state.reserved_requests
         ]
-        if self.waiting or self._in_flight.is_freeing_slots:
+        if self.waiting or self._is_freeing_slots():
             limits.append(max(1, len(state.active_requests)))
         return min(limits, default=None)
 

@@ -21,7 +21,8 @@ from celery.exceptions import Ignore
 from celery.utils.saferepr import saferepr
 from kombu.exceptions import DecodeError
 
-from ..endings.raised_errors import brief
+from ..context_state import edit_state, read_state
+from ..raised_errors import brief
 from ..replacing import Wrapper
 from ..request_placeholders.children import add_children
 from ..request_placeholders.own_ends import with_own_end_held
@@ -37,7 +38,6 @@ from ..user_app.app_locks import release_singleton_lock
 from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
 
 if TYPE_CHECKING:
-    from ..worker_driven_runs.step_endings import StepEndings
     from .primary_calls import PrimaryCalls
 
 
@@ -49,21 +49,21 @@ class MergedFailure(Exception):
 
 
 class MergedCalls:
-    def __init__(self, primary_calls: PrimaryCalls, steps: StepEndings) -> None:
+    def __init__(self, primary_calls: PrimaryCalls, claim_success: Callable[[Task], None]) -> None:
         self._primary_calls = primary_calls
-        self._steps = steps
+        self._claim_success = claim_success
 
     def end_if_merged(self, call: Wrapper, task: Task, task_id: str, args: Any, kwargs: Any, fields: Any) -> Any:
         if not fields or MERGED_HEADER not in fields:
             return call(task, task_id, args, kwargs, fields)
         request = Context(fields, args=args, kwargs=kwargs, called_directly=False)
-        return _trace_merged(self._primary_calls, self._steps, task, request)
+        return _trace_merged(self._primary_calls, self._claim_success, task, request)
 
 
 def add_primary_id(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
     """Adds the id of the primary call to the result of a merged call."""
     meta, request = get_meta(*args, **kwargs), kwargs.get('request')
-    into = getattr(request, 'arpeggio_merged_into', None)
+    into = read_state(request).merged_into
     if not into:
         return meta
     error = meta['result'] if meta['status'] == states.FAILURE else None
@@ -72,12 +72,14 @@ def add_primary_id(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> A
     return {**meta, MERGED_INTO_FIELD: into}
 
 
-def _trace_merged(primary_calls: PrimaryCalls, steps: StepEndings, task: Task, request: Context) -> Any:
+def _trace_merged(
+    primary_calls: PrimaryCalls, claim_success: Callable[[Task], None], task: Task, request: Context
+) -> Any:
     began = time.monotonic()
     try:
         is_binary, encodes_arrays = bool(request.get(BINARY_HEADER)), bool(request.get(ARRAYS_HEADER))
         outcome = outcome_in(request.get(MERGED_HEADER), task, is_binary, encodes_arrays=encodes_arrays)
-        request.arpeggio_merged_into = outcome.into
+        edit_state(request).merged_into = outcome.into
     except DecodeError as error:
         outcome = Outcome('an unknown task', states.FAILURE, error)
     about = {'sender': task, 'task_id': request.id, 'task': task, 'args': request.args, 'kwargs': request.kwargs}
@@ -88,7 +90,7 @@ def _trace_merged(primary_calls: PrimaryCalls, steps: StepEndings, task: Task, r
         task.app.loader.on_task_init(request.id, task)
         # The merged call may be a task in the replacement of another unique call.
         primary_calls.report(task, request, None if outcome.status == states.REVOKED else outcome)
-        outcome = _end(steps, task, request, outcome)
+        outcome = _end(claim_success, task, request, outcome)
     finally:
         signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)
         _task_stack.pop()
@@ -101,13 +103,13 @@ def _trace_merged(primary_calls: PrimaryCalls, steps: StepEndings, task: Task, r
     return trace.trace_ok_t(_info_of(outcome), trace.TraceInfo(outcome.status, outcome.result), seconds, None)
 
 
-def _end(steps: StepEndings, task: Task, request: Context, outcome: Outcome) -> Outcome:
+def _end(claim_success: Callable[[Task], None], task: Task, request: Context, outcome: Outcome) -> Outcome:
     # Later releases store a result if the message asks for it.
     is_ignored = getattr(trace, 'get_actual_ignore_result', lambda *_: task.ignore_result)(task, request)
     try:
         if outcome.status == states.SUCCESS:
             add_children(task)
-            steps.claim_success(task)
+            claim_success(task)
             _send_what_follows(task, request, outcome.result)
             task.backend.mark_as_done(request.id, outcome.result, request, not is_ignored)
         elif outcome.status == states.REVOKED:

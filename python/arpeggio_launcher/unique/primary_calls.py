@@ -27,7 +27,8 @@ from kombu.message import Message
 
 from ..connections.redis_errors import is_temporary_refusal
 from ..connections.refused_writes import refused_writes
-from ..endings.ending import Ending, replacement_in
+from ..context_state import edit_state, read_state
+from ..ending import Ending, replacement_in
 from ..large_values.results import ValueNotStored
 from ..large_values.sources import ValueUnavailable
 from ..pod_status import log
@@ -50,8 +51,6 @@ from .watcher import Watcher
 if TYPE_CHECKING:
     from ..consuming.in_flight_record import InFlightRecord
 
-# The attribute of a task's request that has the state and the value of its last `update_state`.
-OWN_END = 'arpeggio_stored_end'
 # Unique tasks may replace each other without end, and every message of a replacement lists the calls that wait for it.
 MAX_NESTED_CALLS = 32
 # Its settings encode an outcome that belongs to no task of the app.
@@ -66,14 +65,14 @@ class PrimaryCalls:
 
     def call_and_report(self, call: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
         # A task that calls its own function does so with the same request.
-        if not is_awaited(request) or request.get('arpeggio_survives'):
+        if not is_awaited(request) or read_state(request).is_in_primary_call:
             return call(task, request, args, kwargs)
-        request.arpeggio_survives, had_chain = True, bool(request.chain)
+        edit_state(request).is_in_primary_call, had_chain = True, bool(request.chain)
         hide_replaced_calls(request)
         try:
             value = call(task, request, args, kwargs)
         finally:
-            request.arpeggio_survives = False
+            edit_state(request).is_in_primary_call = False
         self.report(task, request, Outcome(request.id, states.SUCCESS, value), had_chain and not request.chain)
         return value
 
@@ -96,7 +95,7 @@ class PrimaryCalls:
         self, handle: Callable[..., Any], info: TraceInfo, task: Task, request: Context, *args: Any, **kwargs: Any
     ) -> Any:
         if is_awaited(request) and replacement_in(info.retval) is None:
-            stored_state, meta = request.get(OWN_END) or (None, None)
+            stored_state, meta = read_state(request).last_update or (None, None)
             self.report(task, request, Outcome(request.id, states.IGNORED, meta, stored_state=stored_state))
         return handle(info, task, request, *args, **kwargs)
 
@@ -161,9 +160,9 @@ class PrimaryCalls:
         self, task: Task, request: Context, outcome: Outcome | NotShared | None, has_cleared_chain: bool = False
     ) -> None:
         """Reports only once: by the time of a second report, a new call may run under the same id."""
-        if request.get('arpeggio_is_reported'):
+        if read_state(request).is_reported:
             return
-        request.arpeggio_is_reported = True
+        edit_state(request).is_reported = True
         goes_on = isinstance(outcome, Outcome) and outcome.status == states.SUCCESS and not has_cleared_chain
         for call in awaiting_calls_of(request):
             if outcome is None or call.role == LAST or (call.role != MEMBER and not goes_on):
@@ -204,7 +203,7 @@ def record_own_end(
     """A task may store its end by itself and then raise Ignore. The merged calls must not stay pending."""
     request = task.request
     if is_awaited(request) and task_id in (None, request.id):
-        setattr(request, OWN_END, (state, meta) if state else None)
+        edit_state(request).last_update = (state, meta) if state else None
     update(task, task_id, state, meta, **kwargs)
 
 

@@ -23,6 +23,7 @@ from kombu.pidbox import Node
 from kombu.utils.functional import maybe_list
 
 from .. import shared_with_operator as shared
+from ..consuming.call_state import state_of
 from ..pod import Pod
 from ..pod_status import log
 from .awaiting_calls import LAST, AwaitingCall, awaiting_calls_of, is_awaited
@@ -31,7 +32,7 @@ from .state_copies import copy_state, store_revoked
 
 if TYPE_CHECKING:
     from ..consuming.in_flight_record import InFlightRecord
-    from ..endings.ending import Ending
+    from ..ending import Ending
 
 POLL_SECONDS = shared.PRIMARY_POLL_MS / 1000
 # The thread pauses after each batch of polls, so that it takes a fifth of the process's time at most.
@@ -149,9 +150,9 @@ class Watcher:
     def _terminate(self, task: Task, running: list[Request]) -> None:
         """Terminates by remote control: only Celery's loop can be sure that a process has not started another task."""
         for request in running:
-            if not getattr(request, 'arpeggio_is_terminated', False):
+            if not state_of(request).is_terminate_sent:
                 task.app.control.revoke(request.id, terminate=True, destination=[Pod(os.environ).node_name])
-                request.arpeggio_is_terminated = True
+                state_of(request).is_terminate_sent = True
 
 
 def _stored_outcome(task: Task, primary_id: str, replaced_at_ms: int) -> Outcome | NotShared | None:

@@ -33,9 +33,6 @@ if TYPE_CHECKING:
 
     from ..connections.servers import Servers
 
-# The attribute of a request that has its `PendingEnd`.
-PENDING_END = 'arpeggio_pending_end'
-
 
 class HeldMessage(NamedTuple):
     list_key: str

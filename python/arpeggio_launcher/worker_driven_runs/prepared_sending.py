@@ -29,8 +29,9 @@ from arpeggio_celery.redis_lists import RedisLists, envelope_of
 from arpeggio_celery.shared_with_operator import PREPARED_OPTION
 
 from ..connections.redis_errors import REDIS_ERRORS
+from ..context_state import read_state
 from ..results.step_claims import canvas_step_of
-from .one_trip_steps import PENDING_END, HeldMessage
+from .one_trip_steps import HeldMessage
 from .step_endings import STEP_HEADERS, StepEndings
 
 if TYPE_CHECKING:
@@ -71,7 +72,7 @@ class PreparedSending:
         except Exception as error:
             parent, request = sig.app.current_worker_task, _request_of(sig, given)
             # A parent with a pending end can still fail. A chord's body gets no parent, and Celery fails it itself.
-            follows_claim = parent and 'parent_id' in given and not parent.request.get(PENDING_END)
+            follows_claim = parent and 'parent_id' in given and not read_state(parent.request).pending_end
             if not (follows_claim and canvas_step_of(request.id, request)):
                 raise
             trace.logger.exception('Task %s[%s] could not be sent', sig.task, request.id)
@@ -94,7 +95,7 @@ class PreparedSending:
             key = self._lists.key_of(publish_options)
             envelope = envelope_of(serialization.dumps(body, serializer='json')[2], publish_options)
             push = functools.partial(_push, self._broker, key, envelope, publish)
-            pending = parent and parent.request.get(PENDING_END)
+            pending = parent and read_state(parent.request).pending_end
             if pending:
                 pending.messages.append(HeldMessage(key, envelope, push))
             else:

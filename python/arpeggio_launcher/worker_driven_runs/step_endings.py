@@ -24,6 +24,7 @@ from celery.canvas import Signature
 from celery.exceptions import ChordError, NotRegistered, Reject
 from kombu.exceptions import EncodeError
 
+from ..context_state import edit_state, read_state
 from ..replacing import Wrapper
 from ..request_placeholders import placeholders
 from ..request_placeholders.children import add_children
@@ -47,14 +48,14 @@ from ..results.step_claims import (
     request_of_run,
 )
 from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
-from .one_trip_steps import PENDING_END, OneTripSteps, PendingEnd
+from .one_trip_steps import OneTripSteps, PendingEnd
 
 if TYPE_CHECKING:
     from celery.worker.consumer import Consumer
     from celery.worker.request import Request
     from kombu.message import Message
 
-    from ..endings.ending import Ending
+    from ..ending import Ending
 
 STEP_HEADERS = (KEY_HEADER, CANVAS_HEADER, STEP_ID_HEADER)
 # Only the engine knows what follows these errors. For example, it repeats an attempt whose process was lost.
@@ -63,8 +64,6 @@ ALWAYS_STORABLE = (type(None), str, int, float)
 STOPPED_STATES = ('Stopped', 'Ignored', 'Rejected')
 # How Celery begins the ChordError for a body that it could not send, although no member has failed.
 UNSENT_BODY_ERRORS = ('Callback error', 'Join error')
-# The attribute of a request that lists the successors that could not be sent: request, error and traceback of each.
-UNSENT_STEPS = 'arpeggio_unsent_steps'
 
 
 class StepEndings:
@@ -79,16 +78,16 @@ class StepEndings:
 
     def call_and_claim(self, call: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
         # A task that calls its own function does so with the same request.
-        if request.get('arpeggio_is_running'):
+        if read_state(request).is_in_claim:
             return call(task, request, args, kwargs)
         is_step = request.get(CANVAS_HEADER)
         if is_step:
-            request.arpeggio_is_running = True
+            edit_state(request).is_in_claim = True
             remember_successors(request)
         try:
             value = call(task, request, args, kwargs)
         finally:
-            request.arpeggio_has_returned = True  # See `sending/retrying_publisher.py`.
+            edit_state(request).has_returned = True
         if is_step:
             self.claim_success(task, _size_if_encodable(task, request, value))
         return value
@@ -101,7 +100,7 @@ class StepEndings:
         # The audit would take a successor that the task has removed for lost, and send it.
         outcome = STOPPED if has_changed_successors(request) else SUCCEEDED
         if self._one_trip.can_end(task, request, outcome, value_bytes):
-            setattr(request, PENDING_END, PendingEnd(task, request, step))
+            edit_state(request).pending_end = PendingEnd(task, request, step)
         elif not self._may_continue(step, request, outcome):
             pass_to_engine(request)
             add_children(task)
@@ -125,7 +124,7 @@ class StepEndings:
         *args: Any,
         **kwargs: Any,
     ) -> None:
-        result = None if hasattr(request, 'arpeggio_drops_value') else result
+        result = None if read_state(request).drops_value else result
         pending = _take_pending_end(request, task_id)
         if pending:
             if self._one_trip.end(pending, backend, request, result):
@@ -134,7 +133,7 @@ class StepEndings:
             if self._verdict(pending.step, request, SUCCEEDED) == UNRECORDED and pending.is_stored(backend, task_id):
                 return
             self._claim_and_send(pending, request)
-        step, verdict = getattr(request, 'arpeggio_claims', {}).get(SUCCEEDED, (None, None))
+        step, verdict = (read_state(request).claims or {}).get(SUCCEEDED, (None, ''))
         # The step's own result comes last: after it, neither the audit nor a redelivery makes up for anything.
         if step and 'children' in step.header and _owns_result(backend, step, verdict, states.SUCCESS):
             of_run = request_of_run(step)
@@ -142,7 +141,7 @@ class StepEndings:
         mark(backend, task_id, result, request, *args, **kwargs)
         if step and verdict == GRANTED and step.encoded_id != task_id:
             self._claims.keep_result(step, backend.prepare_expires(None, float))
-        for unsent in getattr(request, UNSENT_STEPS, ()):
+        for unsent in read_state(request).unsent_steps:
             _propagate_failure(backend, *unsent)
 
     def mark_as_failure(
@@ -205,7 +204,7 @@ class StepEndings:
         """
         traceback = format_exc()
         self.mark_as_failure(_store_failure, parent.backend, request.id, exc, traceback, request)
-        vars(parent.request).setdefault(UNSENT_STEPS, []).append((request, exc, traceback))
+        edit_state(parent.request).unsent_steps += ((request, exc, traceback),)
 
     def fail_body(self, fail: Callable[..., Any], backend: Backend, callback: Any, exc: Any = None) -> Any:
         """The record counts a chord's body as sent once all members have succeeded, so it needs an end of its own."""
@@ -213,7 +212,7 @@ class StepEndings:
         body = Context(callback.options.get('headers') or {}, id=callback.options.get('task_id'))
         if is_unsent and _step_of(body):
             self.mark_as_failure(_store_failure, backend, body.id, exc, request=body)
-            if body.arpeggio_claims[FAILED][1] not in (GRANTED, UNRECORDED):
+            if (read_state(body).claims or {})[FAILED][1] not in (GRANTED, UNRECORDED):
                 return None
         return fail(backend, callback, exc)
 
@@ -264,7 +263,8 @@ class StepEndings:
 
     def _verdict(self, step: CanvasStep, request: Context, outcome: str) -> str:
         """Celery may report one end twice. A success becomes a failure if its value cannot be sent or stored."""
-        claims: dict[str, tuple[CanvasStep, str]] = vars(request).setdefault('arpeggio_claims', {})
+        state = edit_state(request)
+        claims = state.claims = state.claims or {}
         if outcome not in claims:
             claims[outcome] = step, self._claims.claim(step, outcome, bool(request.chord))
         return claims[outcome][1]
@@ -279,12 +279,16 @@ def _size_if_encodable(task: Task, request: Context, value: object) -> int:
     except EncodeError:
         if not is_unread(task.app, request):
             raise
-        request.arpeggio_drops_value = True
+        edit_state(request).drops_value = True
         return 0
 
 
 def _take_pending_end(request: Any, task_id: str) -> PendingEnd | None:
-    return vars(request).pop(PENDING_END) if hasattr(request, PENDING_END) and request.id == task_id else None
+    pending: PendingEnd | None = read_state(request).pending_end
+    if pending is None or request.id != task_id:
+        return None
+    edit_state(request).pending_end = None
+    return pending
 
 
 def _step_of(request: Context) -> CanvasStep | None:

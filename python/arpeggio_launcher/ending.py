@@ -17,9 +17,9 @@ from celery import VERSION
 from celery.exceptions import Ignore, Reject, Retry
 from celery.utils.time import maybe_make_aware
 
-from ..pod_status import log
-from ..shared_with_operator import MAX_ERROR_CHARACTERS, MAX_TRACEBACK_CHARACTERS
+from .pod_status import log
 from .raised_errors import brief, cause_of
+from .shared_with_operator import MAX_ERROR_CHARACTERS, MAX_TRACEBACK_CHARACTERS
 
 # Marks the Ignore that `Task.replace` raises. It is an argument, because only `args` survive leaving a pool process.
 REPLACED_BY = 'arpeggio: replaced by '

@@ -14,7 +14,7 @@ from celery.app.trace import TraceInfo
 from celery.exceptions import Retry
 from celery.utils.serialization import UnpickleableExceptionWrapper
 
-from ..shared_with_operator import MAX_ERROR_CHARACTERS
+from .shared_with_operator import MAX_ERROR_CHARACTERS
 
 # The operator reads the `repr` of their exceptions.
 KNOWN_PACKAGES = ('arpeggio', 'arpeggio_launcher', 'billiard', 'celery', 'kombu')
