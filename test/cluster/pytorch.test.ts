@@ -42,8 +42,8 @@ afterAll(async () => {
   rmSync(checkpoints, { recursive: true });
 });
 
-test('`arpeggio run` trains a model and classifies with it, using the command from the PyTorch getting-started page', async () => {
-  const page = readFileSync(join(REPOSITORY, 'docs/start/pytorch.md'), 'utf8');
+test('`arpeggio run` trains a model and classifies with it, using the command from the README of the example', async () => {
+  const page = readFileSync(join(REPOSITORY, 'examples/pytorch/README.md'), 'utf8');
   const words = /^arpeggio (run .*)$/m.exec(page)?.[1]?.split(' ') ?? [];
   const env = { MODEL: pytorch.model, CHECKPOINTS: checkpoints, OMP_NUM_THREADS: '1', PYTHONDONTWRITEBYTECODE: '1' };
   const args = [join(REPOSITORY, 'cli/main.ts'), ...words, '--python', pytorch.python];

@@ -1,14 +1,13 @@
-// The example of `docs/operate/hosted-apis.md`, and the errors of the clients that the page names, against a local API.
+// `examples/hosted-api`, and the errors of the clients that `docs/start/hosted-api.md` names, against a local API.
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { parse } from 'yaml';
+import { parseAllDocuments } from 'yaml';
 import { taskQueueSpecSchema } from '#core/resources/task-queue/task-queue.ts';
 import { trafficRulesOf } from '#core/resources/task-queue/traffic-rules-of.ts';
 import { RedisBroker } from '#io/brokers/redis/redis-broker.ts';
@@ -21,8 +20,9 @@ import { redisFixture } from '../../support/redis/fixture.ts';
 
 const clients = ['openai==3.80.0', 'anthropic==2.25.0', 'httpx==0.29.0', 'requests==2.34.2', 'aiohttp==3.14.5'];
 const requirements = ['celery[redis]==5.7.0', ...clients];
-const page = readFileSync(join(REPOSITORY, 'docs/operate/hosted-apis.md'), 'utf8');
-const blockOf = (language: string): string => page.split(`\`\`\`${language}\n`)[1]?.split('```')[0] ?? '';
+const example = join(REPOSITORY, 'examples/hosted-api');
+const firstSpecIn = (file: string): Record<string, unknown> =>
+  (parseAllDocuments(readFileSync(join(example, file), 'utf8'))[0]?.toJS() as { spec: Record<string, unknown> }).spec;
 const redis = redisFixture();
 
 let refusals = 0;
@@ -37,22 +37,21 @@ const apiUrl = (): string => `http://127.0.0.1:${(api.address() as AddressInfo).
 beforeAll(() => once(api.listen(0, '127.0.0.1'), 'listening'));
 afterAll(() => void api.close());
 
-test("the page's task gets its answer although OpenAI's client is refused twice", async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-hosted-api-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const app = join(folder, 'prompts.py');
-  writeFileSync(app, blockOf('python'));
+test("the example's Workflow gets all its answers although OpenAI's client is refused twice", async () => {
+  const app = join(example, 'tasks.py');
   const connection = redis.connection();
-  const spec = taskQueueSpecSchema.parse((parse(blockOf('yaml')) as { spec: unknown }).spec);
+  const spec = taskQueueSpecSchema.parse(firstSpecIn('pools.yaml'));
   await new RedisBroker(brokerOf(connection)).setRules(new Map([['prompts', trafficRulesOf(spec)]]));
-  const env = { OPENAI_BASE_URL: apiUrl(), OPENAI_API_KEY: 'unused' };
-  const worker = await startLaunched({ app, connection, requirements, env, podUid: 'prompts', queues: ['prompts'] });
+  const env = { OPENAI_BASE_URL: apiUrl(), OPENAI_API_KEY: 'unused', MODEL: 'model' };
+  const pod = { podUid: 'prompts', queues: ['prompts'], pool: 'threads', concurrency: 16 } as const;
+  const worker = await startLaunched({ app, connection, requirements, env, ...pod });
   onTestFinished(() => worker.stop());
   const workflows = await CeleryWorkflows.open(connection, 'prompts');
   onTestFinished(() => workflows.close());
   refusals = 2;
-  expect(await workflows.run({ task: 'summarize', args: ['long', 'model'] })).toMatchObject({ result: '"short"' });
-  expect(refusals).toBe(-1);
+  const { result } = await workflows.run(firstSpecIn('workflow.yaml'));
+  expect(JSON.parse(result)).toEqual(['short', 'short', 'short']);
+  expect(refusals).toBe(-3);
 });
 
 const readErrors = `

@@ -22,7 +22,7 @@ const folders = readdirSync(new URL('examples', root), { withFileTypes: true })
   // It has its own dependencies and image. `test/integration/cli/example-project.test.ts` runs it.
   .filter((folder) => folder !== 'examples/image-pipeline');
 /** Examples with an image of their own. Their tasks are in Python. */
-const celeryFolders = ['examples/celery-app', 'examples/pytorch', 'examples/open-model'];
+const celeryFolders = ['examples/celery-app', 'examples/pytorch', 'examples/open-model', 'examples/hosted-api'];
 const typeScriptFolders = folders.filter((folder) => !celeryFolders.includes(folder));
 const files = [
   'examples/pools.yaml',
@@ -82,12 +82,12 @@ describe('the example manifests', () => {
     },
   );
 
-  test.each(['pools.yaml', 'workflow.yaml'])('match the copy on the PyTorch getting-started page: %s', (file) => {
-    expect(read('docs/start/pytorch.md')).toContain(read(`examples/pytorch/${file}`));
-  });
-
-  test('match the copy on the page that serves an open model', () => {
-    expect(read('docs/start/open-model.md')).toContain(read('examples/open-model/pools.yaml'));
+  test.each([
+    ['open-model', 'pools.yaml'],
+    ['hosted-api', 'pools.yaml'],
+    ['hosted-api', 'tasks.py'],
+  ])('match the copy on the page of their recipe: %s/%s', (recipe, file) => {
+    expect(read(`docs/start/${recipe}.md`)).toContain(read(`examples/${recipe}/${file}`));
   });
 
   test('match the copy of train.yaml in the README', () => {
