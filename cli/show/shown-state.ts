@@ -2,13 +2,14 @@
 import { defined } from '#core/base/defined.ts';
 import { plainLine } from '#core/base/plain-text.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { formatStageCounts, shownStagesOf } from '#core/runs/workflow/status/describe-stage.ts';
 import type { CacheFields } from '#core/tasks/cache/describe-cache-use.ts';
 
 /** The state of one element, as displayed to the user. */
 export interface ShownState extends CacheFields {
   readonly state: string;
   readonly attempt?: number;
-  /** The progress of a map, or the progress that a task reports, such as `12/100`. */
+  /** The progress of a map, or the progress that a task reports, such as `12/100`. Within `each`, its counts. */
   readonly progress?: string;
   readonly pass?: number;
   readonly maxPasses?: number;
@@ -23,14 +24,16 @@ type Row = Omit<ShownState, 'message'> & { readonly path: string };
  */
 export function shownStates(
   elements: ReadonlyMap<string, ShownState>,
-  { steps = [], handlers = [], failures = [] }: WorkflowStatus,
+  status: WorkflowStatus,
 ): ReadonlyMap<string, ShownState> {
+  const { steps = [], handlers = [], failures = [] } = status;
   const shown = new Map<string, ShownState>(elements);
   for (const { path, ...row } of [...steps, ...handlers] as readonly Row[]) {
     // A map or wait with `retry` has two rows, of which the first has its pass.
     const { pass, maxPasses } = shown.get(path) ?? {};
     shown.set(path, { ...defined({ pass, maxPasses }), ...row });
   }
+  recordStages(shown, status);
   for (const { path, type, message } of failures) {
     const known = shown.get(path) ?? { state: 'Failed' };
     shown.set(path, {
@@ -39,6 +42,16 @@ export function shownStates(
     });
   }
   return shown;
+}
+
+function recordStages(shown: Map<string, ShownState>, status: WorkflowStatus): void {
+  for (const [path, stage] of shownStagesOf(status)) {
+    const ofMap = status.steps?.find((row) => row.path === path)?.progress;
+    const progress = [ofMap, formatStageCounts(stage)].filter(Boolean).join('  ');
+    // `Active` is not printed to a pipe, which would otherwise get a line for each change of the counts.
+    const state = isEnded(stage.state) || stage.state === 'Waiting' ? stage.state : 'Active';
+    shown.set(path, { ...shown.get(path), state, ...(progress === '' ? {} : { progress }) });
+  }
 }
 
 type Tone = 'good' | 'bad' | 'busy' | 'quiet';

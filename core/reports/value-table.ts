@@ -1,5 +1,6 @@
 // Lays out JSON values as a table, so that people can compare them: the members of a map by item and result, or runs by
 // parameters and result. Each small field becomes a column.
+import { defined } from '#core/base/defined.ts';
 import { isRawNumber } from '#core/base/json-text.ts';
 import { shorten } from '#core/base/truncate.ts';
 import { urlKey } from '#core/celery/values/large-value.ts';
@@ -19,6 +20,8 @@ export interface ValueRow {
   /** The index of the item, or the name of the run. */
   readonly label: string;
   readonly state: string;
+  /** For an item of a map with several steps: the step in which it failed. */
+  readonly failedIn?: string;
   /** One for each column. Numbers keep their text. Empty if the value lacks the field, or is not known. */
   readonly cells: readonly string[];
 }
@@ -31,7 +34,7 @@ export interface ValueTable {
 }
 
 /** The values of one row, as `parseKeepingNumbers` returns them. Undefined for a value that is not known. */
-export interface ComparedValues extends Pick<ValueRow, 'label' | 'state'> {
+export interface ComparedValues extends Pick<ValueRow, 'label' | 'state' | 'failedIn'> {
   readonly input: unknown;
   readonly result: unknown;
 }
@@ -76,9 +79,10 @@ export function buildValueTable(entries: readonly ComparedValues[], inputName: s
   ];
   return {
     columns: columns.map(({ name, side, isNumeric }) => ({ name, side, isNumeric })),
-    rows: entries.map(({ label, state }, at) => ({
+    rows: entries.map(({ label, state, failedIn }, at) => ({
       label,
       state,
+      ...defined({ failedIn }),
       cells: columns.map(({ side, key }) => cellOf(fields[at]?.[side].get(key))),
     })),
     omittedColumns: inputKeys.length + resultKeys.length - columns.length,

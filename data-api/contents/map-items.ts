@@ -5,8 +5,7 @@ import { limits } from '#core/base/limits.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
 import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
 import { TextsLeft } from '#core/runs/workflow/state/unfetched-texts.ts';
-import { itemsWithoutValues, itemsWithValues } from '#core/runs/workflow/status/member-items.ts';
-import type { TaskSlot } from '#core/runs/workflow/status/step-rows.ts';
+import { itemsWithoutValues, itemsWithValues, type InMap } from '#core/runs/workflow/status/member-items.ts';
 import { isUnavailable } from '#core/runs/workflow/values/value-failure.ts';
 
 /** The limits for one page on what is read and what is shown. Beyond them, items are shown without their values. */
@@ -32,7 +31,7 @@ export class MapItemReader {
     this.#read = read;
   }
 
-  async of(task: TaskSlot, maxCharacters: number): Promise<readonly MapItemView[]> {
+  async of(task: InMap, maxCharacters: number): Promise<readonly MapItemView[]> {
     while (this.#shownLength < maxShownLength) {
       try {
         const items = itemsWithValues(this.#view, task, maxCharacters);

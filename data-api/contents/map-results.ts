@@ -5,7 +5,7 @@ import type { JsonText } from '#core/base/json-text.ts';
 import type { TaskStep } from '#core/runs/canvas/plan.ts';
 import { toRunStateText } from '#core/celery/values/large-value.ts';
 import { decodeResultMeta } from '#core/celery/results/result-meta.ts';
-import { findMemberStep, memberStepsOf, rowsOfMember } from '#core/reports/map-members.ts';
+import { findMemberStep, memberStepsOf, rowsOfMember, withUnreachedItems } from '#core/reports/map-members.ts';
 import { buildValueTable, type ComparedValues } from '#core/reports/value-table.ts';
 import type { ApiObject } from '#core/queues/contents/api-object.ts';
 import { findTasks } from '#core/queues/contents/find-tasks.ts';
@@ -15,7 +15,8 @@ import { toOpenApiSchema } from '#core/resources/crd/open-api-schema.ts';
 import { dataApiGroupVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import { mapResultSchema, type MapResultFields } from '#core/resources/queue-contents/map-result.ts';
 import { pluralize } from '#core/reports/why/why.ts';
-import { taskStatusFieldsOf, type TaskSlot } from '#core/runs/workflow/status/step-rows.ts';
+import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
+import { displayState, taskStatusFieldsOf, type TaskSlot } from '#core/runs/workflow/status/step-rows.ts';
 import { readStoredResults } from '#io/results/redis/browse-results.ts';
 import { readTexts } from '#io/runs/redis/read-slots.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
@@ -100,9 +101,10 @@ async function readRows(open: OpenRun, step: TaskStep): Promise<{ rows: Compared
   const results = await readResults(open, tasks);
   const items = new MapItemReader(run.view, itemSourcesOf(open));
   const rows: ComparedValues[] = [];
-  for (const task of tasks) {
+  const { evaluation, state: stored } = run.view;
+  for (const task of withUnreachedItems(run.view, step, tasks, MAX_ROWS)) {
     if (rows.length > MAX_ROWS) break;
-    const { state } = taskStatusFieldsOf(run.identity, run.view, task);
+    const state = displayState(evaluation.states[task.at] ?? 'Waiting', slotStateAt(stored.slots, task.at));
     const member = { state, items: await items.of(task, MAX_ITEM_CHARACTERS), result: results.get(task.at) };
     for (const row of rowsOfMember(run.view, task, member)) rows.push(row);
   }

@@ -8,6 +8,7 @@ import {
   workflowProgressSchema,
   type WorkflowProgressFields,
 } from '#core/resources/queue-contents/workflow-progress.ts';
+import { stageRowsOf } from '#core/runs/workflow/status/stage-rows.ts';
 import { stepRowsOf } from '#core/runs/workflow/status/step-rows.ts';
 import { countTasks } from '#core/runs/workflow/status/summary.ts';
 import { ApiFailure } from '../serving/api-failure.ts';
@@ -52,12 +53,14 @@ export class WorkflowProgresses implements ServedResource<WorkflowProgress> {
     if (opened === undefined) return undefined;
     if (!opened.ok) throw new ApiFailure('ServiceUnavailable', opened.error);
     const { identity, view } = opened.value.run;
+    const stages = stageRowsOf(view);
     return {
       apiVersion: dataApiGroupVersion,
       kind: 'WorkflowProgress',
       metadata: { name, namespace, uid: identity.uid, creationTimestamp: null, labels: {} },
       ...countTasks(view),
       steps: [...stepRowsOf(identity, view, new Map())],
+      ...(stages.length === 0 ? {} : { stages: [...stages] }),
     };
   }
 }

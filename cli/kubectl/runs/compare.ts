@@ -163,7 +163,10 @@ function showValueTable(call: Invocation, table: RunTable, labelTitle: string, n
   const first = call.terminal.isLive ? table.columns.findIndex(({ name }) => name === textOption(call, 'sort')) : -1;
   const columns: readonly Column<ValueRow>[] = [
     { title: labelTitle, of: ({ label }) => label },
-    { title: 'STATE', of: ({ state }) => state },
+    {
+      title: 'STATE',
+      of: ({ state, failedIn }) => (failedIn === undefined ? state : `Failed in ${plainLine(failedIn)}`),
+    },
     ...values.filter((_, at) => at === first),
     ...values.filter((_, at) => at !== first),
   ];

@@ -1,8 +1,10 @@
 // Computes the state of every element of a run's canvas (tasks, chains, groups, chords and maps) from the Workflow's
 // status and the tasks that the data API lists. `kubectl arpeggio get` and `watch` draw their tree from it.
+import { shorten } from '#core/base/truncate.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { StepFailure, StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
+import { formatStageCounts, shownStagesOf } from '#core/runs/workflow/status/describe-stage.ts';
 
 /** The observed state of one element of a canvas. */
 export interface ObservedElement extends Partial<Omit<StepStatus, 'id' | 'path' | 'name' | 'task' | 'state'>> {
@@ -11,6 +13,8 @@ export interface ObservedElement extends Partial<Omit<StepStatus, 'id' | 'path' 
   readonly error?: string;
   /** The time from the start of the element's first task to the end of its last one, or until now. */
   readonly spentMs?: number;
+  /** For a step within `each`: how many of its items are in each state. */
+  readonly counts?: string;
   /** The images that its tasks ran. */
   readonly image?: string;
   /** Replaces the explanation of the state. */
@@ -38,10 +42,35 @@ export function elementStates({ graph, status, tasks, nowMs, isPartial }: Observ
   const { steps = [], handlers = [], failures = [] } = status;
   for (const row of [...steps, ...handlers]) byPath.set(row.path, { ...byPath.get(row.path), ...row });
   steps.forEach((row) => recordMapTime(byPath, row, tasks));
-  for (const failure of failures) recordFailure(byPath, failure);
+  recordStages(byPath, status);
+  for (const failure of failures) recordFailure(byPath, withItem(failure, tasks));
   for (const { type, ...handler } of handlers) if (type !== undefined) recordFailure(byPath, { ...handler, type });
   derive(graph, byPath, status.state === 'Succeeded' ? 'Succeeded' : undefined, isPartial);
   return byPath;
+}
+
+function recordStages(byPath: Map<string, ObservedElement>, status: WorkflowStatus): void {
+  for (const [path, stage] of shownStagesOf(status)) {
+    const known = { ...byPath.get(path), state: stage.state, counts: formatStageCounts(stage) };
+    // The counts of an inner map over one task include its failed and cancelled items.
+    const { failed: _failed, cancelled: _cancelled, ...withoutRepeats } = known;
+    byPath.set(
+      path,
+      stage.counts.some(({ name }) => name === 'failed' || name === 'cancelled') ? withoutRepeats : known,
+    );
+  }
+}
+
+const maxValueLength = 40;
+
+/** The error of a map's task begins with its item, whose value only the data API has. */
+function withItem(failure: StepFailure, tasks: readonly WorkflowTaskFields[]): StepFailure {
+  const { path, item, itemPath = [item], items = 1, taskId, type } = failure;
+  if (item === undefined || taskId === undefined) return failure;
+  const value = tasks.find((task) => task.taskId === taskId)?.failedItems?.[0]?.value;
+  const shownValue = value === undefined ? '' : ` (${shorten(value, maxValueLength)})`;
+  const which = `item ${itemPath.join('.')}${shownValue}${items > 1 ? ` and ${items - 1} more` : ''}`;
+  return { ...failure, path: path.replace(/\.map$/, ''), type: `${which}: ${type}` };
 }
 
 /** A map of one task is one element of the tree. Its time is known only if all its members are listed. */
@@ -165,5 +194,7 @@ export function combineStates(states: readonly string[]): string {
   if (found !== undefined) return found;
   if (states.every((state) => state === states[0])) return states[0] ?? 'Waiting';
   if (states.every((state) => successStates.has(state))) return 'Succeeded';
-  return states.some((state) => successStates.has(state)) && states.includes('Waiting') ? 'Running' : 'Waiting';
+  // The others were skipped, as the steps after a tolerated failure are.
+  if (!states.includes('Waiting')) return states.includes('Succeeded') ? 'Succeeded' : 'Continued';
+  return states.some((state) => successStates.has(state)) ? 'Running' : 'Waiting';
 }

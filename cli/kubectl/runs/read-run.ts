@@ -1,12 +1,16 @@
 // Reads the individual tasks of a run from the data API, and collects everything else that `kubectl arpeggio` needs to
 // display the run.
+import { defined } from '#core/base/defined.ts';
 import { readResultOf, type ReadResult } from '#core/base/read-result.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import { dataApiGroup, dataApiVersion } from '#core/resources/queue-contents/data-api-group.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
+import { isInProgress, withProgress } from '#core/runs/workflow/status/live-progress.ts';
 import { isKubeError } from '#io/kube/kube-error.ts';
 import type { KubeObject } from '#io/kube/object.ts';
 import { collectionPath, type Resource } from '#io/kube/resource.ts';
+import { readObject } from '#io/kube/verbs.ts';
 import type { Invocation } from '../invocation.ts';
 import { readWhyContext } from '../find-objects.ts';
 import { formatCommandError } from '../format-error.ts';
@@ -17,6 +21,7 @@ import { stoppingPodsOf } from './stopping-pods.ts';
 /** The resources that the data API serves from Redis. */
 export const dataResources = {
   workflowTasks: { group: dataApiGroup, version: dataApiVersion, plural: 'workflowtasks', kind: 'WorkflowTask' },
+  progresses: { group: dataApiGroup, version: dataApiVersion, plural: 'workflowprogresses', kind: 'WorkflowProgress' },
   taskResults: { group: dataApiGroup, version: dataApiVersion, plural: 'taskresults', kind: 'TaskResult' },
   celeryJobs: { group: dataApiGroup, version: dataApiVersion, plural: 'celeryjobs', kind: 'CeleryJob' },
   runLookups: { group: dataApiGroup, version: dataApiVersion, plural: 'runlookups', kind: 'RunLookup' },
@@ -31,12 +36,35 @@ const taskPageSize = 500;
 
 /** Reads the tasks of a Workflow, and the queues, pools and pods that explain why it waits. */
 export async function readRunDetails(call: Invocation, workflow: Workflow): Promise<RunDetails> {
-  const [tasks, around, stoppingPods] = await Promise.all([
+  const [current, tasks, around, stoppingPods] = await Promise.all([
+    withLiveStages(call, workflow),
     readFirstTasks(call, workflow),
     readWhyContext(call, workflow.metadata.namespace),
     stoppingPodsOf(call, workflow),
   ]);
-  return { workflow, tasks, around: { ...around, stoppingPods }, destination: call };
+  return { workflow: current, tasks, around: { ...around, stoppingPods }, destination: call };
+}
+
+/**
+ * Brings the counts of a run with steps in `each` up to date, because those in its status can be minutes old. Without
+ * the data API they stay as they are.
+ */
+export async function withLiveStages({ cluster }: Invocation, workflow: Workflow): Promise<Workflow> {
+  const { metadata, status = {} } = workflow;
+  if (!isInProgress(status.state) || status.stages?.some(({ path }) => path.includes('.map.each')) !== true)
+    return workflow;
+  const live = await readObject<WorkflowProgressFields & KubeObject>(
+    cluster.client,
+    dataResources.progresses,
+    metadata,
+  ).catch((error: unknown) => {
+    if (!isKubeError(error)) throw error;
+    return undefined;
+  });
+  if (live === undefined) return workflow;
+  const progress = `${live.done}/${live.total}`;
+  const detailed = defined({ detailedProgress: status.detailedProgress?.replace(/^\S+/, progress) });
+  return { ...workflow, status: { ...withProgress(status, live), progress, ...detailed } };
 }
 
 export type WorkflowTask = WorkflowTaskFields & KubeObject;

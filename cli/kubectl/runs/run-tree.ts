@@ -75,6 +75,7 @@ function detailsOf(shown: ObservedElement, skipCause: string | undefined): reado
   const errorLabel = shown.state === 'Succeeded' ? 'an earlier attempt failed' : 'last error';
   const texts = [
     progress,
+    shown.counts,
     ...unsuccessfulCountsOf(shown),
     attempt === 0 ? undefined : `attempt ${attempt + 1}`,
     spentMs === undefined ? undefined : formatDuration(spentMs),

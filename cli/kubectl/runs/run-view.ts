@@ -8,10 +8,11 @@ import { imageLabelsByPath, mergeImages, releaseWarnings } from '#core/pools/rel
 import { parseWorkflowSpec } from '#core/runs/canvas/parse-workflow-spec.ts';
 import type { WorkflowTaskFields } from '#core/resources/queue-contents/workflow-task.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { flattenWhy } from '#core/reports/why/combine-explanations.ts';
 import { whyWorkflow } from '#core/reports/why/runs/why-workflow.ts';
 import type { WhyContext, Why } from '#core/reports/why/why.ts';
-import { graphOf } from '#core/runs/canvas/graph-element.ts';
+import { graphOf, type GraphElement } from '#core/runs/canvas/graph-element.ts';
 import { describeRun } from '#core/resources/workflow/run-title.ts';
 import { markOf } from '../../show/shown-state.ts';
 import type { Terminal } from '../../show/terminal.ts';
@@ -57,8 +58,21 @@ export function renderRunView(
   const graph = graphOf(spec.value);
   const isPartial = read.state !== 'Complete';
   const seen = withImages(elementStates({ graph, status, tasks, nowMs, isPartial }), imageLabelsByPath(graph, images));
-  const below = [...(leavesOf(graph).every(({ path }) => seen.has(path)) ? [] : unreadLines(read, style)), ...why];
+  const leaves = leavesOf(graph);
+  const below = [
+    ...(leaves.every(({ path }) => seen.has(path)) ? [] : unreadLines(read, style)),
+    ...(leaves.some((leaf) => lacksCounts(leaf, status, seen)) ? [`${style('yellow', 'Note:')} ${unknownCounts}`] : []),
+    ...why,
+  ];
   return [head, ...renderRunTree(graph, seen, { style, maxLines: maxLines - below.length - 1, isPartial }), ...below];
+}
+
+const unknownCounts = 'the counts of some steps within `each` are unknown, because the status does not list them';
+
+/** A status lists a limited number of stages, and one that was written before 0.12.0 has none. */
+function lacksCounts({ path, kind }: GraphElement, { steps }: WorkflowStatus, seen: ObservedElements): boolean {
+  const isStage = kind !== 'map' && path.includes('.map.each') && !/\.(link|linkError|finally)\[/.test(path);
+  return isStage && steps !== undefined && seen.get(path)?.counts === undefined;
 }
 
 function unreadLines(read: RunDetails['tasks'], style: Terminal['style']): readonly string[] {

@@ -45,7 +45,7 @@ import { taskViews } from '../tasks/task-views.ts';
 import { parseObjectReference } from './control-commands.ts';
 import { OnlyPastRun } from './find-past-run.ts';
 import { whyPastRun } from './past-run.ts';
-import { dataResources } from './read-run.ts';
+import { dataResources, withLiveStages } from './read-run.ts';
 import { stoppingPodsOf } from './stopping-pods.ts';
 import { withFailedCalls } from './why-failed-calls.ts';
 
@@ -178,7 +178,7 @@ function withCanvasLimitHint(error: unknown, { queues = [] }: WhyContext): unkno
 async function whyRun(call: Invocation, workflow: Workflow, context: WhyContext): Promise<Why> {
   const memberPods = await readMemberPods(call, workflow);
   const stoppingPods = await stoppingPodsOf(call, workflow, memberPods);
-  const why = await whyWithStep(call, workflow, { ...context, stoppingPods, memberPods });
+  const why = await whyWithStep(call, await withLiveStages(call, workflow), { ...context, stoppingPods, memberPods });
   return { ...why, sentence: why.sentence + (await describeLastPass(call, workflow)) };
 }
 

@@ -18,6 +18,9 @@ const columnSchema = z.strictObject({
 const rowSchema = z.strictObject({
   label: text('The index of the item. Within nested maps, the index in each of them, joined by dots.'),
   state: text('The state of the task, as in a WorkflowTask.'),
+  failedIn: text(
+    'If the item has several steps and this one has no result for it: the step that failed.',
+  ).exactOptional(),
   cells: z.array(z.string()).readonly().describe('The value for each column. Empty if it is absent or not known.'),
 });
 

@@ -2,6 +2,7 @@
 // status, which is written only every few minutes for a long run.
 import { z } from 'zod';
 import { count } from '../scalar-schemas.ts';
+import { stageStatusSchema } from '../workflow/workflow-status-rows.ts';
 
 const text = (description: string) => z.string().describe(description);
 
@@ -41,6 +42,10 @@ export const workflowProgressSchema = z
       .describe(
         'The current state of the steps, as status.steps of the Workflow would show it if it were written now.',
       ),
+    stages: z
+      .array(stageStatusSchema.omit({ queue: true }))
+      .exactOptional()
+      .describe('The current counts of the steps within maps, as in status.stages. Absent if the run has no map.'),
   })
   .describe(
     'The live progress of the run with the same name. The status of a long run is written only every few minutes.',

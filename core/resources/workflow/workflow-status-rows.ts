@@ -1,5 +1,5 @@
-// The schemas of the list entries in a Workflow's status: steps, failures, tasks that did not stop when cancelled, and
-// handlers.
+// The schemas of the list entries in a Workflow's status: steps, stages, failures, tasks that did not stop when
+// cancelled, and handlers.
 import { z } from 'zod';
 import { limits } from '#core/base/limits.ts';
 import { count, timestamp } from '../scalar-schemas.ts';
@@ -173,6 +173,25 @@ export const stepStatusSchema = z.strictObject({
       "A Workflow that is running an equal call now. This step waits to take that call's result from the cache.",
     ),
   ...taskLocationFields(),
+});
+
+const stageCount = (which: string) => count().exactOptional().describe(`The items ${which}.`);
+
+export const stageStatusSchema = z.strictObject({
+  id: count().describe("The step's number, as in status.steps[].id."),
+  path: path().describe('The path of the element in spec.'),
+  name: elementNameField(),
+  task: taskNameField().exactOptional().describe("The task's name. Absent for a wait and for an inner map."),
+  signal: signalName().exactOptional().describe('For a wait: the name of its signal.'),
+  state: stateNameSchema().describe('The state of the step for all items together, as in status.steps[].state.'),
+  succeeded: stageCount('for which the step succeeded'),
+  failed: stageCount('for which the step failed, even if that is allowed'),
+  cancelled: stageCount('for which the step was cancelled'),
+  skipped: stageCount('for which the step was skipped or passed over'),
+  running: stageCount('that a worker was seen to start'),
+  queued: stageCount('that are due: held, or sent and not seen to start, as a task is in its first second'),
+  waiting: stageCount('that wait for an earlier step, maxParallel, a time or a signal'),
+  queue: z.string().max(253).exactOptional().describe("The task's TaskQueue, until the stage has ended."),
 });
 
 export const stepFailureSchema = z.strictObject({

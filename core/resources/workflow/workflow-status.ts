@@ -10,6 +10,7 @@ import { count, timestamp } from '../scalar-schemas.ts';
 import {
   handlerStatusSchema,
   notStoppedSchema,
+  stageStatusSchema,
   stateNameSchema,
   stepFailureSchema,
   stepStatusSchema,
@@ -231,6 +232,14 @@ export const workflowStatusSchema = z
       .meta({ 'x-kubernetes-list-type': 'atomic' })
       .exactOptional()
       .describe('The steps of the run. A large Workflow shows only some, preferring running and failed steps.'),
+    stages: z
+      .array(stageStatusSchema)
+      .max(limits.statusSteps)
+      .exactOptional()
+      .describe(
+        'The steps within maps, each with the number of its items in each state. A chunk or batch counts as one ' +
+          'item, and a count of 0 is absent. A long list is truncated.',
+      ),
     failures: z
       .array(stepFailureSchema)
       .max(limits.statusFailures)
@@ -277,6 +286,7 @@ export const workflowStatusSchema = z
   .describe('The state of the Workflow.');
 
 export type StepStatus = z.output<typeof stepStatusSchema>;
+export type StageStatus = z.output<typeof stageStatusSchema>;
 export type StepFailure = z.output<typeof stepFailureSchema>;
 export type HandlerStatus = z.output<typeof handlerStatusSchema>;
 export type NotStopped = z.output<typeof notStoppedSchema>;

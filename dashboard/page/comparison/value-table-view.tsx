@@ -16,6 +16,7 @@ interface ValueTableViewProps {
 }
 
 const COLUMN_GAP = 16;
+const FAILED_IN_WIDTH = 140;
 const CHARACTER_WIDTH = 9;
 /** A longer text goes on in the next line. */
 const MAX_COLUMN_CHARACTERS = 22;
@@ -70,7 +71,11 @@ export function ValueTableView({ label, route, table, first }: ValueTableViewPro
     [table, sorted, isDescending],
   );
   const { frame, coveredCount, measure } = useSidewaysScroll(sorted);
-  const covered = resultsFirst(table, [...table.columns.keys()]).slice(0, coveredCount);
+  const hasFailedIn = useMemo(() => table.rows.some(({ failedIn }) => failedIn !== undefined), [table]);
+  const covered = resultsFirst(table, [...table.columns.keys()]).slice(
+    0,
+    Math.max(0, coveredCount - Number(hasFailedIn)),
+  );
   const values = table.columns.map(({ name, side, isNumeric }, at): Column<ValueRow> => ({
     key: `${at} value-${side.toLowerCase()}${isNumeric ? ' value-number' : ''}`,
     title: name,
@@ -82,10 +87,18 @@ export function ValueTableView({ label, route, table, first }: ValueTableViewPro
   }));
   const columns: readonly Column<ValueRow>[] = [
     { key: 'label', title: first.title, cell: first.cell },
-    { key: 'outcome', title: 'State', cell: ({ state }) => <StateLabel state={state} /> },
+    {
+      key: 'outcome',
+      title: 'State',
+      cell: ({ state, failedIn }) => <StateLabel state={failedIn === undefined ? state : 'Failed'} />,
+    },
+    ...(hasFailedIn ? [{ key: 'failed-in', title: 'Failed in', cell: ({ failedIn }: ValueRow) => failedIn }] : []),
     ...resultsFirst(table, values),
   ];
-  const widths = useMemo(() => resultsFirst(table, columnWidthsOf(table)), [table]);
+  const widths = useMemo(
+    () => [...(hasFailedIn ? [FAILED_IN_WIDTH] : []), ...resultsFirst(table, columnWidthsOf(table))],
+    [table],
+  );
   const style = {
     '--columns': [first.width, 'var(--state-width)', ...widths.map((width) => `minmax(${width}px, 1fr)`)].join(' '),
     '--value-widths': `calc(${first.width} + ${widths.reduce((sum, width) => sum + width + COLUMN_GAP, 0)}px)`,

@@ -2,10 +2,14 @@
 import type { StepFailure, StepStatus } from '#core/resources/workflow/workflow-status.ts';
 import { Collapsible } from '../parts/collapsible.tsx';
 import { StateIcon } from '../parts/state-icon.tsx';
+import { shorten } from '#core/base/truncate.ts';
+import { useFailedTasks } from './tasks/run-tasks.ts';
 import { AttemptOutput } from './logs/attempt-output.tsx';
 import { formatItemIndex } from './tasks/item-index.ts';
 import type { LoggedAttempt } from './logs/log-panel.tsx';
 import { useStepPosition } from './step-position.tsx';
+
+const MAX_VALUE_LENGTH = 60;
 
 interface RunFailuresProps {
   readonly namespace: string;
@@ -24,12 +28,14 @@ interface RunFailuresProps {
 
 /** A single failure is expanded immediately. Several get one collapsible line each. */
 export function RunFailures({ namespace, failures, count, steps = [], isBrief = false, about }: RunFailuresProps) {
+  const failedTasks = useFailedTasks(namespace, about, failures);
   if (failures.length === 0) return null;
   const more = count - failures.length;
   const cards = failures.map((failure) => ({
     namespace,
     failure,
     about,
+    value: failedTasks.find(({ taskId }) => taskId !== undefined && taskId === failure.taskId)?.failedItems?.[0]?.value,
     queue: steps.find(({ path }) => path === failure.path)?.queue,
   }));
   const [only] = cards.length === 1 && more <= 0 && !isBrief ? cards : [];
@@ -39,7 +45,7 @@ export function RunFailures({ namespace, failures, count, steps = [], isBrief = 
       {only === undefined ? (
         <div className="failure-lines">
           {cards.map((card) => (
-            <Collapsible key={failureKey(card.failure)} title={<FailureHeadline {...card.failure} />} isOpen={false}>
+            <Collapsible key={failureKey(card.failure)} title={<FailureHeadline {...card} />} isOpen={false}>
               <Failure {...card} />
             </Collapsible>
           ))}
@@ -52,13 +58,18 @@ export function RunFailures({ namespace, failures, count, steps = [], isBrief = 
   );
 }
 
-function FailureHeadline(failure: StepFailure) {
+function FailureHeadline({ failure, value }: FailureProps) {
   const { name, task, path, type, message } = failure;
   const position = useStepPosition(path);
   const title = name ?? task ?? position;
   return (
     <>
-      <strong>{title}</strong> <span className="faint">{failedItems(failure)}</span> {type}
+      <strong>{title}</strong>{' '}
+      <span className="faint">
+        {failedItems(failure)}
+        {formatValue(failure, value)}
+      </span>{' '}
+      {type}
       {message === undefined ? null : `: ${title === position ? withoutPath(message, path) : message}`}
     </>
   );
@@ -74,6 +85,11 @@ function failedItems({ item, items = 1, itemPath }: StepFailure): string | undef
   return `${formatItemIndex(item, itemPath)}–${formatItemIndex(item + items - 1, itemPath?.with(-1, item + items - 1))}`;
 }
 
+/** For a batch or chunk, the value is that of its first item. */
+function formatValue({ items = 1 }: StepFailure, value: string | undefined): string {
+  return value === undefined ? '' : ` (${shorten(value, MAX_VALUE_LENGTH)}${items > 1 ? ', …' : ''})`;
+}
+
 function failureKey({ path, member = 0, item = 0 }: StepFailure): string {
   return `${path} ${member} ${item}`;
 }
@@ -82,16 +98,20 @@ interface FailureProps {
   readonly namespace: string;
   readonly failure: StepFailure;
   readonly queue: string | undefined;
+  /** The value of the failed item, as JSON. Status has no values, so it is unknown without the data API. */
+  readonly value: string | undefined;
   readonly about: LoggedAttempt['about'];
 }
 
-function Failure({ namespace, failure, queue, about }: FailureProps) {
+function Failure({ namespace, failure, queue, value, about }: FailureProps) {
   const { task, name, path, item, items = 1, attempt, type, message, taskId, worker } = failure;
   const position = useStepPosition(path);
   const facts = [
     ...(name === undefined ? [] : [task]),
     position,
-    ...(item === undefined ? [] : [`${items > 1 ? 'items' : 'item'} ${failedItems(failure)}`]),
+    ...(item === undefined
+      ? []
+      : [`${items > 1 ? 'items' : 'item'} ${failedItems(failure)}${formatValue(failure, value)}`]),
     ...(attempt === undefined ? [] : [`attempt ${attempt + 1}`]),
     ...(worker === undefined ? [] : [`in ${worker}`]),
   ];

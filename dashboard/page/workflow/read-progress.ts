@@ -2,8 +2,8 @@
 // of a long run is written only every few minutes, to limit the load on the API server.
 import { useMemo } from 'react';
 import type { WorkflowProgressFields } from '#core/resources/queue-contents/workflow-progress.ts';
-import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import type { Workflow } from '#core/resources/workflow/workflow.ts';
+import { isInProgress, withProgress } from '#core/runs/workflow/status/live-progress.ts';
 import type { WorkflowRow } from '../../messages.ts';
 import { mapSettled } from '../connection/fan-out.ts';
 import { asProblem, type Problem } from '../connection/problem.ts';
@@ -64,35 +64,4 @@ function rowWith(row: WorkflowRow, progress: WorkflowProgressFields | undefined)
   if (progress === undefined || !isInProgress(row.state) || progress.done < row.done) return row;
   const { done, total, running, failed } = progress;
   return { ...row, done, total, running, failed };
-}
-
-/**
- * Whether status can lag behind in this state. In other states either no task ends, or status is written immediately.
- */
-function isInProgress(state: string | undefined): boolean {
-  return state === 'Running' || state === 'Suspended';
-}
-
-/** Returns the status, which can be minutes old, with the current counts and steps. */
-function withProgress(
-  status: WorkflowStatus,
-  { done, total, running, failed, steps }: WorkflowProgressFields,
-): WorkflowStatus {
-  const written = new Map(status.steps?.map((row) => [row.path, row]));
-  return {
-    ...status,
-    done,
-    total,
-    running,
-    failed,
-    steps: steps.map((current) => mergeStep(written.get(current.path), current as StepStatus)),
-  };
-}
-
-/**
- * Only status has a task's worker and reported progress. They remain valid while the task id and state are unchanged.
- */
-function mergeStep(written: StepStatus | undefined, current: StepStatus): StepStatus {
-  if (written?.state === current.state && written.taskId === current.taskId) return { ...written, ...current };
-  return { ...current, ...(written?.queue === undefined ? {} : { queue: written.queue }) };
 }

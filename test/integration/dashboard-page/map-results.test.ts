@@ -82,6 +82,30 @@ test("the table of a `map` step's results has a row for each item, also for chun
   }
 });
 
+test('each stage of a map shows its counts, and a failed item its value and stage, in the dashboard and the plugin', async () => {
+  const each = { chain: [{ task: 'split' }, { map: { task: 'same' } }, { task: 'load' }] };
+  const documents = { task: 'same', args: [['a.pdf', 'corrupt.pdf', 'b.pdf']] };
+  await lab.space.run('index', { chain: [documents, { map: { maxFailures: 1, each } }] });
+  const tree = await cli('get', 'index');
+  expect(tree).toMatch(/split +Succeeded +2 succeeded, 1 failed .*item 1 \("corrupt.pdf"\): RangeError/);
+  expect(tree).toMatch(/map same +Succeeded +4\/4 +4 succeeded, skipped for 1 outer item/);
+  expect(cellsOf(await cli('compare', 'index'))[2]).toBe('1 Failed in split corrupt.pdf');
+  expect(cellsOf(await cli('compare', 'index', 'same')).slice(2, 5)).toEqual([
+    '0.1 Succeeded a.pdf 2 a.pdf 2',
+    '1 Failed in split corrupt.pdf',
+    '2.0 Succeeded b.pdf 1 b.pdf 1',
+  ]);
+  const page = await lab.open('#/workflows/shop/index');
+  onTestFinished(() => page.context().close());
+  await expect
+    .poll(() => page.getByRole('list', { name: 'Items' }).allInnerTexts())
+    .toEqual(['2 succeeded\n1 failed', '4 succeeded\nskipped for 1 outer item', '2 succeeded\n1 skipped']);
+  await page.getByText('("corrupt.pdf")').waitFor();
+  await page.getByRole('link', { name: 'Results' }).click();
+  const cells = page.getByRole('table', { name: 'Results' }).getByRole('row').nth(2).getByRole('cell');
+  await expect.poll(() => cells.allInnerTexts()).toEqual(['1', 'Failed', 'split', '', 'corrupt.pdf']);
+});
+
 test("the table of a `map` step's results says when the results have expired", async () => {
   await lab.space.create('Workflow', 'expired', { map: { task: 'add', range: 2 } });
   await untilEnded('expired');

@@ -60,3 +60,8 @@ export function fit({ depth }: { readonly depth: number }): object {
 export function same(value: unknown): unknown {
   return value;
 }
+
+export function split(document: string): string[] {
+  if (document === 'corrupt.pdf') throw new RangeError('it has no pages');
+  return [`${document} 1`, `${document} 2`];
+}

@@ -9334,6 +9334,90 @@ spec:
                       - path
                       - state
                   x-kubernetes-list-type: atomic
+                stages:
+                  description: The steps within maps, each with the number of its items in each state. A chunk or batch counts as one item, and a count of 0 is absent. A long list is truncated.
+                  maxItems: 100
+                  type: array
+                  items:
+                    type: object
+                    properties:
+                      id:
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        description: The step's number, as in status.steps[].id.
+                        format: int64
+                      path:
+                        type: string
+                        maxLength: 512
+                        description: The path of the element in spec.
+                      name:
+                        description: The element's `name` in spec.
+                        type: string
+                        maxLength: 63
+                      task:
+                        description: The task's name. Absent for a wait and for an inner map.
+                        type: string
+                        maxLength: 255
+                      signal:
+                        description: 'For a wait: the name of its signal.'
+                        type: string
+                        maxLength: 253
+                      state:
+                        type: string
+                        maxLength: 64
+                        pattern: ^[A-Z][A-Za-z]*$
+                        description: The state of the step for all items together, as in status.steps[].state.
+                      succeeded:
+                        description: The items for which the step succeeded.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      failed:
+                        description: The items for which the step failed, even if that is allowed.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      cancelled:
+                        description: The items for which the step was cancelled.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      skipped:
+                        description: The items for which the step was skipped or passed over.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      running:
+                        description: The items that a worker was seen to start.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      queued:
+                        description: 'The items that are due: held, or sent and not seen to start, as a task is in its first second.'
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      waiting:
+                        description: The items that wait for an earlier step, maxParallel, a time or a signal.
+                        type: integer
+                        minimum: 0
+                        maximum: 2147483647
+                        format: int64
+                      queue:
+                        description: The task's TaskQueue, until the stage has ended.
+                        type: string
+                        maxLength: 253
+                    required:
+                      - id
+                      - path
+                      - state
                 failures:
                   description: The failures, in the order of their tasks in spec. A long list is truncated.
                   maxItems: 20

@@ -9,6 +9,7 @@ import { pluginCommand } from '../suggested-commands.ts';
 import { withPodsAhead } from '../pools/pods-ahead.ts';
 import { valueStoreProblem } from '../queues/queue-trouble.ts';
 import { isRunBlocked, storedWaitOf } from './cause-in-status.ts';
+import { hasPipeline, whyLimitingStage } from './limiting-stage.ts';
 import { stoppingText } from './interruptions.ts';
 import { unresponsiveWorkerCause } from './unresponsive-worker.ts';
 import { sameCallCause, stepActivitiesOf, type StepSummary, type StepActivity } from './waiting-steps.ts';
@@ -28,9 +29,19 @@ export function whyRunning(run: RunningWorkflow, context: WhyContext): Why {
     causeFromStatus(run, context) ??
     explainSameCall(run) ??
     explainTimer(run) ??
-    explainSteps(run, context) ??
-    explainStoredWait(run);
+    withLimitingStage(run, explainSteps(run, context) ?? explainStoredWait(run), context);
   return withFailures(run, withPodsAhead(withLastError(run, why), run.workflow.metadata.name, context));
+}
+
+/**
+ * The row of a map names only one of its queues, so the limiting stage replaces its cause, unless that needs a person
+ * or is a limit of the run itself.
+ */
+function withLimitingStage({ status }: RunningWorkflow, why: Why, context: WhyContext): Why {
+  if (context.queues === undefined || !hasPipeline(status) || why.cause === 'MaxParallel') return why;
+  const limiting = whyLimitingStage(status, context);
+  if (isBlockingCause(why)) return limiting !== undefined && isBlockingCause(limiting) ? limiting : why;
+  return limiting ?? { ...why, sentence: `${why.sentence}; which stage limits the run is not known` };
 }
 
 /** Mentions the error of the first task that is being retried. */

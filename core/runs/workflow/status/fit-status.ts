@@ -5,7 +5,7 @@ import { isLongerThan } from '#core/base/utf8-length.ts';
 import type { WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 
 /** The lists of a status, in the order in which they are truncated. Failures go last. */
-const lists = ['steps', 'handlers', 'notStopped', 'failures'] as const;
+const lists = ['stages', 'steps', 'handlers', 'notStopped', 'failures'] as const;
 
 /** Halves the lists until the status fits in `limits.statusBytes`. The checkpoint and the counts are never changed. */
 export function fitStatus(status: WorkflowStatus): WorkflowStatus {

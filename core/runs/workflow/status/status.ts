@@ -28,6 +28,7 @@ import { stepMemberOfSlot } from '../state/expanded-map.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
 import { memoryKillsOf } from './memory-kills.ts';
 import { waitingRowsOf, signalRowsOf } from './signal-rows.ts';
+import { stageRowsOf } from './stage-rows.ts';
 import { rowSlotOf, type TaskSlot } from './step-rows.ts';
 import { waitingTaskSlots } from './waiting-tasks.ts';
 import { resultForStatus, summarise, itemsAt, type Summary } from './summary.ts';
@@ -126,6 +127,7 @@ function baseStatusOf(report: RunReport, context: StatusContext): WorkflowStatus
     step: plainLine(step ?? ''),
     ...planShapeOf(view.plan),
     steps: withLastErrors(steps, report, context),
+    ...stageFields(report),
     failures: [...failures],
     handlers: [...handlers],
     ...(notStopped.length === 0 ? {} : { notStopped: [...notStopped] }),
@@ -148,6 +150,23 @@ function resultIdOf({ identity, view }: RunReport, { status }: Verdict, { previo
   const rootId = rootIdOf(identity);
   return status === 'Unknown' && previous?.resultTaskId !== rootId ? awaitedIdOf(identity, view.plan) : rootId;
 }
+
+function stageFields({ view, queueOf }: RunReport): WorkflowStatus {
+  const stages = stageRowsOf(view).map((row) => ({
+    ...row,
+    ...defined({ queue: finalStates.has(row.state) ? undefined : queueOf?.(row.id) }),
+  }));
+  return stages.length === 0 ? {} : { stages };
+}
+
+const finalStates: ReadonlySet<string> = new Set([
+  'Succeeded',
+  'Failed',
+  'Continued',
+  'Cancelled',
+  'PassedOver',
+  'Skipped',
+]);
 
 function signalFields(
   view: RunView,

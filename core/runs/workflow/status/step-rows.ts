@@ -15,7 +15,14 @@ import { literalItems } from '#core/runs/workflow/state/items.ts';
 import { currentSlotOf, currentPassOf, forEachCurrentSlotOf } from '#core/runs/workflow/state/passes.ts';
 import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { RunView } from '../evaluate/run-view.ts';
-import { addToSummary, combinedState, isOver, newMemberSummary, type ElementState } from '../evaluate/element-state.ts';
+import {
+  addToSummary,
+  combinedState,
+  isOver,
+  newMemberSummary,
+  type ElementState,
+  type MemberSummary,
+} from '../evaluate/element-state.ts';
 import { displayedTaskIdOf, type RunIdentity } from '../publish/message.ts';
 import type { Report, Reports } from '../decide/observation.ts';
 import { readSlot, type SlotState } from '../state/slots.ts';
@@ -158,8 +165,14 @@ export function stateOfAll(view: RunView, step: PlanStep): ElementState {
   );
   if (summary.members > 0 && itemMapOf(plan, step) === undefined)
     return evaluation.states[rowSlotOf(view, step.index)] ?? 'Waiting';
-  if (summary.members > 0) return combinedState(summary) ?? 'Succeeded';
+  if (summary.members > 0) return stateOfItems(summary);
   return isOver(stateOfAll(view, stepAt(plan, step.map))) ? 'Skipped' : 'Waiting';
+}
+
+/** A step that has run for some items is not skipped. */
+function stateOfItems(summary: MemberSummary): ElementState {
+  const state = combinedState(summary) ?? 'Succeeded';
+  return state === 'Skipped' && summary.skipped < summary.members ? 'Succeeded' : state;
 }
 
 /** The members of an expanded map can be waiting only because of its `maxParallel`. */

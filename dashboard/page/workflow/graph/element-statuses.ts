@@ -3,6 +3,7 @@
 import { limits } from '#core/base/limits.ts';
 import type { GraphElement, GraphRole } from '#core/runs/canvas/graph-element.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
+import { shownStagesOf, type ShownStage } from '#core/runs/workflow/status/describe-stage.ts';
 import type { ProgressCounts } from '../../text/counts.ts';
 import { hasEnded } from '../../text/state-styles.ts';
 
@@ -11,6 +12,8 @@ export interface ElementStatus {
   readonly state: string;
   readonly counts?: ProgressCounts;
   readonly row?: StepStatus;
+  /** For a step within `each`. Absent if its counts are not known. */
+  readonly stage?: ShownStage;
 }
 
 interface Tally extends ProgressCounts {
@@ -64,10 +67,15 @@ export function elementStatusesOf(root: GraphElement, status: WorkflowStatus): R
   };
   const statuses = new Map<string, ElementStatus>();
   const context = { rows, tallies, rest };
+  const stages = shownStagesOf(status);
   const visit = (element: GraphElement, parentState: string): void => {
     if (handlerRoles.has(element.role)) recordHandlerStatus(element, handlerState, statuses);
     else {
-      const elementStatus = elementStatusOf(element, context, parentState);
+      const stage = stages.get(element.path);
+      const elementStatus = {
+        ...elementStatusOf(element, context, parentState),
+        ...(stage && { state: stage.state, stage }),
+      };
       statuses.set(element.path, elementStatus);
       const header = headerPathOf(element);
       if (tallies.has(header))
@@ -133,7 +141,7 @@ function elementStatusOf(
   const row = rows.get(path);
   const elementTally = tallies.get(path);
   const listed = row === undefined ? {} : { row };
-  // Among the elements that run for each item of a map, only a nested map has a state of its own.
+  // Among the elements that run for each item of a map, only a nested map has a row among the steps.
   if (elementTally === undefined)
     return row === undefined
       ? { state: stateInsideMap(parentState) }
@@ -142,7 +150,7 @@ function elementStatusOf(
   return { state: row?.state ?? stateOf(counts), ...(kind === 'task' || kind === 'wait' ? {} : { counts }), ...listed };
 }
 
-/** The state of an element inside a map. Once the map has started, it differs for each item. */
+/** The state of an element inside a map that has no row among the stages. Once the map has started, it differs for each item. */
 function stateInsideMap(map: string): string {
   return notStartedStates.has(map) ? map : 'PerItem';
 }

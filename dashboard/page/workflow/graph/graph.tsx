@@ -3,6 +3,7 @@
 import { useMemo, useState } from 'react';
 import type { GraphElement } from '#core/runs/canvas/graph-element.ts';
 import { describePass } from '#core/runs/workflow/status/describe-pass.ts';
+import type { ShownStage } from '#core/runs/workflow/status/describe-stage.ts';
 import { ProgressBar } from '../../parts/progress-bar.tsx';
 import { describeElementLimits, describeMapMember } from '../../text/graph-labels.ts';
 import { formatProgress } from '../../text/counts.ts';
@@ -238,9 +239,15 @@ function MapBox(props: GraphProps) {
           <span className="task-name">
             <TaskName task={label.replace(/^map /, '')} />
           </span>
+          <StageCounts stage={standing?.stage} />
         </a>
       ) : (
-        children.map((child) => <Graph key={child.path} {...props} element={child} />)
+        <>
+          <StageCounts stage={standing?.stage} />
+          {children.map((child) => (
+            <Graph key={child.path} {...props} element={child} />
+          ))}
+        </>
       )}
     </div>
   );
@@ -313,7 +320,22 @@ function Task({ element, standings, chosen, hrefOf }: GraphProps) {
         {cached === undefined ? (describeCacheWait(standing) ?? word) : 'Cached'}
         {attempt === undefined ? '' : `, attempt ${attempt + 1}`}
         {progress === undefined ? '' : ` ${progress}`}
+        {state === 'PerItem' ? ', counts not known' : ''}
       </span>
+      <StageCounts stage={standing.stage} />
     </a>
+  );
+}
+
+function StageCounts({ stage }: { readonly stage: ShownStage | undefined }) {
+  if (stage === undefined || stage.counts.length === 0) return null;
+  return (
+    <ul className="stage-counts" aria-label="Items">
+      {stage.counts.map(({ name, text }) => (
+        <li key={text} className={name === 'failed' ? 'tone-bad' : undefined}>
+          {text}
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -1,4 +1,6 @@
 // React hooks that load the tasks of a run from the data API, which lists all of them, unlike the Workflow's status.
+import { limits } from '#core/base/limits.ts';
+import type { StepFailure } from '#core/resources/workflow/workflow-status.ts';
 import { readAcrossNamespaces, type List } from '../../connection/fan-out.ts';
 import { dataPath, readList } from '../../connection/request.ts';
 import { type Remote, useRead, type Read } from '../../connection/use-remote.ts';
@@ -44,6 +46,18 @@ export function useStepTasks(step: Omit<RunTaskQuery, 'limit'> | undefined, isFi
     everyMs: isFinal ? undefined : REFRESH_MS,
   });
   return value?.items ?? [];
+}
+
+/** The tasks of the failures that a status lists, if any is in a map. Empty for a user who may not list tasks. */
+export function useFailedTasks(
+  namespace: string,
+  run: { readonly workflow?: string | undefined } | undefined,
+  failures: readonly StepFailure[],
+): readonly RunTask[] {
+  const query = { namespace, workflow: run?.workflow ?? '', state: 'Failed', limit: limits.statusFailures };
+  const version = failures.flatMap(({ item, taskId }) => (item === undefined ? [] : (taskId ?? []))).join();
+  const key = version === '' || query.workflow === '' ? undefined : JSON.stringify(query);
+  return useRead(key, (signal) => readTasks(query, signal), { version }).value?.items ?? [];
 }
 
 function readTasks(taskQuery: RunTaskQuery, signal: AbortSignal): Promise<Read<List<RunTask>>> {
