@@ -174,7 +174,7 @@ class WorkerParts:
             self.intake,
             self.throttle,
             self.logs.capture,
-            BatchResults(pod, self.one_trip),
+            BatchResults(pod, self.one_trip, self.large_results),
             self.final_hooks,
             self.dead_contexts,
             self.replacement,

@@ -170,6 +170,7 @@ class Batcher:
             self._check_after(seconds)
         else:
             self._awaits_slot = True
+            self._apply_marks()  # Now, so that a slot that becomes free need not wait for Redis.
             worker.process_task(self)
 
     def _free_slots(self) -> int:

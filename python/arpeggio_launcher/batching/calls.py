@@ -20,6 +20,7 @@ from celery.app.task import Context
 
 from ..large_values.results import record_time_limit
 from ..replacing import Wrapper
+from ..step_ids import step_id_of
 from .call_variables import CallVariables
 
 # The entry of a call for which no shared run has returned.
@@ -49,6 +50,7 @@ class Call:
         self.args, self.kwargs = list(fields['args']), fields['kwargs']
         self.request = Context(fields, **self.embed, args=self.args, called_directly=False, is_eager=False)
         self.began_ns, self.log = time.time_ns(), ''
+        self.step_id = step_id_of(fields['id'], fields)
 
     def begin(self) -> None:
         sent, self.variables = None, CallVariables()
@@ -98,7 +100,8 @@ class Call:
 
 
 def has_first_hooks(task: Task) -> bool:
-    return bool(signals.task_prerun.receivers or task.track_started or trace.task_has_custom(task, 'before_start'))
+    has_receivers = any(receiver is not record_time_limit for _, receiver in signals.task_prerun.receivers)
+    return bool(has_receivers or task.track_started or trace.task_has_custom(task, 'before_start'))
 
 
 @contextlib.contextmanager

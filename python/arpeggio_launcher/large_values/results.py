@@ -103,6 +103,13 @@ class LargeResults:
                 return None
         return store_result(backend, task_id, result, state, traceback=traceback, request=request, **kwargs)
 
+    def is_large(self, backend: RedisBackend, result: object, request: Context) -> bool:
+        """Whether `store_by_reference` may upload a result that the backend can encode."""
+        if backend.serializer != 'json' or not may_be_stored(request):
+            return False
+        encoded = read_state(request).encoded_result
+        return self._is_large(backend, encoded.size if encoded else len(dumps(result)), request)
+
     def _refer_to(self, backend: RedisBackend, result: Any, request: Context) -> object:
         wants_binary, encoded = request.get(shared.BINARY_HEADER), read_state(request).encoded_result
         if encoded:

@@ -11,7 +11,7 @@ that package is missing or older.
 from __future__ import annotations
 
 import contextlib
-from typing import Any, Callable
+from typing import Any, Callable, TypeVar
 
 from celery import Celery, Task, states
 from celery.app.task import Context
@@ -26,6 +26,7 @@ from ..shared_with_operator import ARRAYS_HEADER, REPLACES_HEADER
 from ..step_ids import is_of_workflow, is_step_id, step_id_of
 
 IGNORED_HEADER = 'x-arpeggio-ignore-result'
+Stored = TypeVar('Stored')
 
 
 def names_backend(app: Celery) -> bool:
@@ -48,7 +49,7 @@ def is_unread(app: Celery, request: Context) -> bool:
 
 
 def store_success(
-    mark: Callable[..., None],
+    mark: Callable[..., Stored],
     backend: Backend,
     task_id: str,
     result: object,
@@ -56,7 +57,7 @@ def store_success(
     store_result: bool = True,
     *args: Any,
     **kwargs: Any,
-) -> None:
+) -> Stored | None:
     if not isinstance(request, Context) or request.is_eager:
         return mark(backend, task_id, result, request, store_result, *args, **kwargs)
     is_step = bool(step_id_of(task_id, request))

@@ -54,6 +54,14 @@ def small_only(items):
     return [len(items)] * len(items)
 
 
+@app.task(name='values', base=BatchTask, batch_size=8, batch_wait=3600, batch_across=['x-*'], ignore_result=True)
+def values(names):
+    import numpy
+
+    known = {'array': numpy.arange(3.0), 'large array': numpy.arange(300.0), 'large text': 'a' * 2000, 'set': {1}}
+    return [known.get(name, name) for name in names]
+
+
 @app.task(name='plus_one')
 def plus_one(value):
     return value + 1
