@@ -9,7 +9,6 @@ COPY risky-division/*.ts /app/tasks/risky-division/
 COPY image-thumbnail/*.ts /app/tasks/image-thumbnail/
 COPY dynamic-map/*.ts /app/tasks/dynamic-map/
 COPY sales-report/*.ts /app/tasks/sales-report/
-COPY search-index/*.ts /app/tasks/search-index/
 COPY conditional/*.ts /app/tasks/conditional/
 COPY scheduled/*.ts /app/tasks/scheduled/
 COPY fragile/*.ts /app/tasks/fragile/

@@ -1,15 +1,13 @@
 apiVersion: arpeggio.dev/v1alpha1
 kind: Workflow
-metadata:
-  name: search-index
+metadata: { name: index }
 spec:
   chain:
-    - task: list_pages
-      cache: { ttl: 1h }
-    # One entry for each page: a new page is the only one that is embedded next time.
+    - { task: tasks.list_documents, queue: read, args: [documents] }
     - map:
-        task: embed_page
-        cache: { ttl: 168h, version: '1' }
-    # Without cache: change its arguments and run the Workflow again, and only this step runs.
-    - task: find_page
-      args: [redis]
+        maxFailures: 100
+        each:
+          chain:
+            - { task: tasks.read, queue: read }
+            - { task: tasks.embed, queue: embed }
+            - { task: tasks.save, queue: save }

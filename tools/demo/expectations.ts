@@ -67,11 +67,6 @@ const commonExpectations: readonly Expectation[] = [
       status.state === 'Succeeded' && JSON.stringify(status.result) === '[1,2,3,4,null,null,null,null,9]',
   },
   {
-    workflow: 'search-index',
-    says: 'Succeeded with the page Brokers',
-    holds: (status) => status.state === 'Succeeded' && status.result === 'Brokers',
-  },
-  {
     workflow: 'sales-report',
     says: 'Succeeded with the sums of one member that waited for two others',
     holds: (status) => status.state === 'Succeeded' && fieldOf(fieldOf(status.result, '2'), 'south') === 2_800,

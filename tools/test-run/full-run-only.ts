@@ -6,6 +6,7 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/chart/reinstall.test.ts': 'runs that outlast an uninstall and a new installation',
   'test/integration/upgrades/going-back.test.ts': 'helm rollback to the last release, as the manual describes it',
   'test/cluster/pytorch.test.ts': 'the PyTorch example, locally and on real pods',
+  'test/cluster/search-index.test.ts': 'the example that indexes a corpus, locally and on real pods',
   'test/cluster/open-model.test.ts': "the example with llama.cpp's server, on real pods",
   'test/cluster/gpus.test.ts': "GPU pools on real pods, with NVIDIA's device plugin",
   'test/cluster/adaptive-scaling.test.ts': 'the adaptive policy and the model of its replay, on real pods',

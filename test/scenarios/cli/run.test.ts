@@ -42,21 +42,28 @@ describe('`arpeggio run` with the example Workflows', () => {
     expect(ended.err).toMatch(/Succeeded in .*: \d+ of \d+ tasks succeeded(, \d+ [a-z ]+)*\n/);
   });
 
-  test('the example search-index reuses the cache file of an earlier run, and overwrites no other file', async () => {
+  test('a run reuses the `--cache-file` of an earlier run, and overwrites no other file', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'arpeggio-cache-'));
-    const example = ['run', 'examples/search-index/workflow.yaml', '-t', 'examples/search-index', '--cache-file'];
+    const cache = { ttl: '1h' };
+    const chain = [
+      { task: 'numbers', cache },
+      { map: { task: 'twice', cache: { ...cache, version: '1' } } },
+      { task: 'talkative' },
+    ];
     const file = join(folder, 'cache');
     const other = join(folder, 'notes');
-    expect(await arpeggio(...example, file)).toMatchObject({ code: 0, out: '"Brokers"\n' });
-    const again = await arpeggio(...example, file, '-o', 'status');
+    expect(await run({ chain }, '--cache-file', file)).toMatchObject({ code: 0, out: '[2,4,6]\n' });
+    const again = await run({ chain }, '--cache-file', file, '-o', 'status');
     const { result, cost } = JSON.parse(again.out) as WorkflowStatus;
-    expect([again.code, result]).toEqual([0, 'Brokers']);
+    expect([again.code, result]).toEqual([0, [2, 4, 6]]);
     expect(again.err).toContain('5 of 5 tasks succeeded; 4 from the cache');
     // Only the last step has no cache.
     expect(cost).toMatchObject({ settled: true, steps: [{ slotSeconds: cost?.slotSeconds }] });
     expect(cost?.slotSeconds?.running).toBeGreaterThan(0);
     writeFileSync(other, 'my notes');
-    expect((await arpeggio(...example, other)).err).toContain('it is not a cache file written by arpeggio run');
+    expect((await run({ chain }, '--cache-file', other)).err).toContain(
+      'it is not a cache file written by arpeggio run',
+    );
     rmSync(folder, { recursive: true });
   });
 

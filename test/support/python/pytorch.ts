@@ -13,20 +13,26 @@ const STEP_TIMEOUT_MS = 10 * 60_000;
 
 /** PyPI's build of PyTorch for Linux brings gigabytes of CUDA libraries. */
 const FROM_CONDA = ['python=3.12', 'pip', 'pytorch-cpu=2.13.0'];
-// In a pod, the interpreter does not find the time zones of its own folder.
-const FROM_PYPI = ['celery[redis]==5.7.0', 'transformers==5.23.0', 'tzdata==2026.6'];
+const FROM_PYPI = [
+  'celery[redis]==5.7.0',
+  'transformers==5.23.0',
+  'sentence-transformers==6.4.0',
+  // The HTTP client of version 2 raises OverflowError if `HF_HUB_ETAG_TIMEOUT` is very large.
+  'huggingface-hub==1.33.0',
+  // In a pod, the interpreter does not find the time zones of its own folder.
+  'tzdata==2026.6',
+];
 
 const DOWNLOAD_MODEL = `
 import sys
-from huggingface_hub import hf_hub_download
-for file in ("config.json", "model.safetensors", "tokenizer.json", "tokenizer_config.json"):
-    hf_hub_download(sys.argv[1], file, local_dir=sys.argv[2])`;
+from huggingface_hub import snapshot_download
+snapshot_download(sys.argv[1], allow_patterns=["*.json", "model.safetensors"], local_dir=sys.argv[2])`;
 
 export interface PyTorchInstallation {
   /** Contains the interpreter, its libraries and the model, so a pod needs only this folder mounted. */
   readonly folder: string;
   readonly python: string;
-  /** The folder of all-MiniLM-L6-v2, for `from_pretrained` of `transformers`. */
+  /** The folder of all-MiniLM-L6-v2, for `transformers` and `sentence_transformers`. */
   readonly model: string;
 }
 

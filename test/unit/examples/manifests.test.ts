@@ -22,7 +22,9 @@ const folders = readdirSync(new URL('examples', root), { withFileTypes: true })
   // It has its own dependencies and image. `test/integration/cli/example-project.test.ts` runs it.
   .filter((folder) => folder !== 'examples/image-pipeline');
 /** Examples with an image of their own. Their tasks are in Python. */
-const celeryFolders = ['examples/celery-app', 'examples/pytorch', 'examples/open-model', 'examples/hosted-api'];
+const celeryFolders = ['celery-app', 'pytorch', 'open-model', 'hosted-api', 'search-index'].map(
+  (name) => `examples/${name}`,
+);
 const typeScriptFolders = folders.filter((folder) => !celeryFolders.includes(folder));
 const files = [
   'examples/pools.yaml',
@@ -31,6 +33,8 @@ const files = [
   'examples/rabbitmq-queues.yaml',
   'examples/celery-app/beat.yaml',
   'examples/model-release/pools.yaml',
+  'examples/search-index/search.yaml',
+  'examples/search-index/shards.yaml',
   ...celeryFolders.map((folder) => `${folder}/pools.yaml`),
   ...folders.map((folder) => `${folder}/workflow.yaml`),
 ];
@@ -83,6 +87,8 @@ describe('the example manifests', () => {
   );
 
   test.each([
+    ['search-index', 'workflow.yaml'],
+    ['search-index', 'shards.yaml'],
     ['open-model', 'pools.yaml'],
     ['hosted-api', 'pools.yaml'],
     ['hosted-api', 'tasks.py'],
