@@ -37,8 +37,7 @@ export interface ObservedRun {
  * element is derived from its children.
  */
 export function elementStates({ graph, status, tasks, nowMs, isPartial }: ObservedRun): ObservedElements {
-  const byPath = new Map<string, ObservedElement>();
-  for (const [path, members] of Map.groupBy(tasks, ({ path }) => path)) byPath.set(path, mergeMembers(members, nowMs));
+  const byPath = mergeTasks(tasks, nowMs, isPartial);
   const { steps = [], handlers = [], failures = [] } = status;
   for (const row of [...steps, ...handlers]) byPath.set(row.path, { ...byPath.get(row.path), ...row });
   steps.forEach((row) => recordMapTime(byPath, row, tasks));
@@ -46,6 +45,16 @@ export function elementStates({ graph, status, tasks, nowMs, isPartial }: Observ
   for (const failure of failures) recordFailure(byPath, withItem(failure, tasks));
   for (const { type, ...handler } of handlers) if (type !== undefined) recordFailure(byPath, { ...handler, type });
   derive(graph, byPath, status.state === 'Succeeded' ? 'Succeeded' : undefined, isPartial);
+  return byPath;
+}
+
+/** The time of a step within `each` is known only if all tasks were read. */
+function mergeTasks(tasks: ObservedRun['tasks'], nowMs: number, isPartial = false): Map<string, ObservedElement> {
+  const byPath = new Map<string, ObservedElement>();
+  for (const [path, members] of Map.groupBy(tasks, (task) => task.path)) {
+    const merged = mergeMembers(members, nowMs);
+    byPath.set(path, isPartial && path.includes('.map.each') ? { state: merged.state } : merged);
+  }
   return byPath;
 }
 

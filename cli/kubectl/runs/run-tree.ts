@@ -123,7 +123,7 @@ function formatStateCounts(elements: readonly GraphElement[], seen: ObservedElem
 
 /**
  * Returns the path of the task or map that took longest, if the durations of at least two are known. A map of unknown
- * duration may well be the slowest, so then nothing is.
+ * duration may well be the slowest, so then nothing is. Nor is a stage, because its time includes the wait for others.
  */
 function slowest(graph: GraphElement, seen: ObservedElements): string | undefined {
   const leaves = leavesOf(graph).flatMap(({ path }) => {
@@ -132,7 +132,8 @@ function slowest(graph: GraphElement, seen: ObservedElements): string | undefine
   });
   const isUntimedMap = ({ path, kind }: GraphElement): boolean =>
     kind === 'map' && /^[1-9]/.test(seen.get(path)?.progress ?? '') && seen.get(path)?.spentMs === undefined;
-  if (leaves.length < 2 || leavesOf(graph).some(isUntimedMap)) return undefined;
+  const isStage = ({ path }: GraphElement): boolean => seen.get(path)?.counts !== undefined;
+  if (leaves.length < 2 || leavesOf(graph).some((leaf) => isUntimedMap(leaf) || isStage(leaf))) return undefined;
   return leaves.reduce((longest, each) => (each.spentMs > longest.spentMs ? each : longest)).path;
 }
 

@@ -130,6 +130,25 @@ describe('the tree that `kubectl arpeggio` shows for a workflow run', () => {
     expect(lines.find((line) => line.includes('embed'))).toContain('7/9  2 failed  4 cancelled');
   });
 
+  test.each([
+    { read: 'all', missing: [], says: '2 succeeded  5s' },
+    { read: 'some', missing: ['only the first 2 tasks were read'], says: '2 succeeded' },
+  ])(
+    'shows the time of a stage only if all tasks were read, and never calls it slowest: $read',
+    ({ missing, says }) => {
+      const stages = [0, 1].map((nth) => ({ id: nth + 2, path: `spec.map.each.chain[${nth}]`, task: 'load' }));
+      const times = { workflow: 'nightly', attempt: 0, state: 'Succeeded', startedAt: at(0), finishedAt: at(5) };
+      const tasks = stages.map(({ id, ...stage }) => ({ ...stage, ...times, step: id }));
+      const run = workflow(
+        { map: { range: 2, each: { chain: [{ task: 'load' }, { task: 'load' }] } } },
+        { state: 'Succeeded', stages: stages.map((stage) => ({ ...stage, state: 'Succeeded', succeeded: 2 })) },
+      );
+      const details = { workflow: run, tasks: readResultOf(tasks, missing), around: {} };
+      const lines = renderRunView(details, { style: plain, maxLines: 100, nowMs: 0 });
+      expect(lines.filter((line) => line.endsWith(says))).toHaveLength(2);
+    },
+  );
+
   test('marks the slowest step', () => {
     const task = { workflow: 'nightly', attempt: 0, task: 'load' };
     const tasks = [
