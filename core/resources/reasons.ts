@@ -365,7 +365,7 @@ export const settingsSafeReasons = {
   SilentAtZero:
     "The operator cannot read the app's remote control commands, so the pool answers no ping while it has no pod.",
   CallsRunAlone:
-    'A BatchTask gets no batches, because its class has its own __call__ and does not set batch_through_call.',
+    'A BatchTask gets no batches, because its class has its own __call__ without batch_through_call, or its own on_failure or after_return without batch_cleans_up.',
   TimeLimitsIgnored:
     'Tasks that are not async def have time limits, which the pool asyncio cannot enforce; the message names them.',
   PoolTypeDiffers:

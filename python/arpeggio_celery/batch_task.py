@@ -33,6 +33,8 @@ class BatchTask(Task):
     batch_across: Collection[str] = ()
     # Whether the class's own `__call__` only enters a context, and so may surround a whole batch.
     batch_through_call: bool = False
+    # Whether a failed run leaves nothing for the class's own `on_failure` or `after_return` to roll back.
+    batch_cleans_up: bool = False
 
     arpeggio_function: Callable[..., Any]
     arpeggio_item_name: str | None
@@ -53,6 +55,7 @@ class BatchTask(Task):
             ('batch_size', isinstance(size, int) and size > 0, 'the largest batch, a whole number above 0'),
             ('batch_wait', isinstance(wait, (int, float)) and wait >= 0, 'a number of seconds, 0 or more'),
             ('batch_through_call', isinstance(cls.batch_through_call, bool), 'True or False'),
+            ('batch_cleans_up', isinstance(cls.batch_cleans_up, bool), 'True or False'),
             ('batch_across', isinstance(across, (list, tuple, set, frozenset)), 'a list of header names'),
         ):
             if not is_valid:

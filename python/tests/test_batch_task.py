@@ -52,7 +52,7 @@ def resolved(value):
     return value[0] if isinstance(value, tuple) else value
 
 
-def run_batch(function, items, further=(), limit=None, on_journal=lambda _: None, **options):
+def run_batch(function, items, further=(), limit=None, on_journal=lambda _: None, has_begun=False, **options):
     """Returns the result or the error's name of each call (OPEN if it is undecided), and the function's lists."""
     seen = []
 
@@ -78,7 +78,7 @@ def run_batch(function, items, further=(), limit=None, on_journal=lambda _: None
         path = os.path.join(undo.enter_context(TemporaryDirectory()), 'journal')
         journal = undo.enter_context(closing(Journal(path)))
         on_journal(journal)
-        batch_job.run_batch('model', '', batch_job.Order(messages, False, path, limit, False, False))
+        batch_job.run_batch('model', '', batch_job.Order(messages, has_begun, path, limit, False, False))
         journal.read()
     ends = {index: end for each in journal.ends for index, end, *_ in pickle.loads(each)}
 
@@ -129,10 +129,11 @@ def test_equal_bad_items_fail_no_good_call():
 
 def test_each_call_gets_one_pair_of_signals_around_all_its_runs_and_each_run_its_own(events):
     run_batch(lambda items: events.append(items) or dividing(items), [1, 0])
-    pre, post = ('task_prerun', None), ('task_postrun', None)
+    pre, post, new_id = ('task_prerun', None), ('task_postrun', None), events[5][1]
+    assert UUID(new_id)
     assert events == [
         *[('task_prerun', 'id-0'), ('task_prerun', 'id-1')],
-        *[pre, [1, 0], post],
+        *[pre, [1, 0], post, ('task_prerun', new_id), ('task_postrun', new_id)],
         *[pre, [1], post, ('task_postrun', 'id-0')],
         *[pre, [0], post, ('task_postrun', 'id-1')],
     ]
@@ -193,7 +194,7 @@ def test_a_run_sees_the_variables_on_which_its_calls_agree_although_another_call
     def answering(items):
         return [[tenant.get(), session.tenant.int] for _ in dividing(items)]
 
-    results, seen = run_batch(answering, [1, 0, 1, 1], base=OfTenant)
+    results, seen = run_batch(answering, [1, 0, 1, 1], base=OfTenant, batch_cleans_up=True)
     assert (results, seen[-1]) == ([['a', 1], 'ZeroDivisionError', ['a', 1], ['a', 1]], [1, 1])
 
 
@@ -222,6 +223,35 @@ def test_a_run_has_what_task_prerun_sets_also_if_the_receiver_skips_the_runs_own
             undo.callback(signal.disconnect, receiver)
         results, _ = run_batch(lambda items: [session.shop for _ in dividing(items)], [1, 0, 1, 1])
     assert results == ['a', 'ZeroDivisionError', 'a', 'a']
+
+
+def test_a_receiver_that_skips_signals_without_an_id_rolls_back_a_failed_run_before_the_next():
+    uncommitted, committed = [], []
+
+    def roll_back(task_id, **_):
+        if task_id:
+            uncommitted.clear()
+
+    def saving(items):
+        uncommitted.extend(items)
+        dividing(items)
+        committed.extend(uncommitted)
+        uncommitted.clear()
+
+    with ExitStack() as undo:
+        signals.task_postrun.connect(roll_back)
+        undo.callback(signals.task_postrun.disconnect, roll_back)
+        run_batch(saving, [1, 2, 0, 4])
+    assert committed == [1, 2, 4]
+
+
+def test_after_an_interrupted_job_a_call_gets_task_prerun_again_and_not_before_start(events):
+    class Locking(BatchTask):
+        def before_start(self, *_):
+            events.append('before_start')
+
+    run_batch(events.append, [1], has_begun=True, base=Locking)
+    assert events == [('task_prerun', 'id-0'), [1], ('task_postrun', 'id-0')]
 
 
 def test_calls_whose_hook_gives_them_different_arguments_share_no_run():
@@ -373,6 +403,17 @@ def test_a_class_with_its_own_call_is_named_as_the_reason_for_single_calls():
     task = task_of(lambda items: items, base=InContext)
     TaskLayers(FakeStore(None, None), None).apply_to(task, task.app)
     assert own_call_classes.pop('model') == 'InContext'
+
+
+@pytest.mark.parametrize('hook', ['on_failure', 'after_return'])
+@pytest.mark.parametrize(('cleans_up', 'named'), [(False, 'RollingBack'), (True, None)])
+def test_a_class_that_may_roll_back_in_a_hook_gets_batches_only_with_batch_cleans_up(hook, cleans_up, named):
+    own_call_classes.clear()
+    task = task_of(
+        lambda items: items, base=type('RollingBack', (BatchTask,), {hook: print}), batch_cleans_up=cleans_up
+    )
+    TaskLayers(FakeStore(None, None), None).apply_to(task, task.app)
+    assert own_call_classes.pop('model', None) == named
 
 
 def test_with_batch_through_call_the_classs_own_call_surrounds_each_run():

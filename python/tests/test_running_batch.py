@@ -5,7 +5,9 @@ from unittest.mock import Mock
 
 import pytest
 from celery.worker import state
+from redis.exceptions import TimeoutError as RedisTimeout
 
+from arpeggio_launcher.batching import call_marks
 from arpeggio_launcher.batching.batcher import Batcher
 from arpeggio_launcher.batching.journal import Journal
 from arpeggio_launcher.batching.running_batch import RunningBatch
@@ -83,3 +85,21 @@ def test_a_small_batch_that_times_out_reduces_the_size_only_if_its_calls_succeed
     batcher._judge_time_outs()
     batch_load.is_quick = True
     assert batch_load.size_of(task) == size
+
+
+def test_a_silent_redis_blocks_the_loop_for_one_command_of_the_marks_and_is_asked_again_later(task, monkeypatch):
+    clock, request, in_flight = [1.0], request_of(task), Mock()
+    monkeypatch.setattr(call_marks, 'time', SimpleNamespace(monotonic=lambda: clock[0]))
+
+    def time_out(*_):
+        clock[0] += 5
+        raise RedisTimeout
+
+    in_flight.client.mget = in_flight.client.delete = in_flight.client.pipeline().execute = time_out
+    marks = call_marks.CallMarks(in_flight)
+    assert marks.read([request]) == []
+    marks.write([(request, call_marks.ALONE)])
+    marks.delete(request)
+    assert clock == [6]
+    clock[0], in_flight.client.mget = 60, lambda _: [call_marks.ALONE]
+    assert marks.read([request]) == [(request, call_marks.ALONE)]

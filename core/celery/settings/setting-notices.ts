@@ -19,9 +19,10 @@ const messages = {
     `the time limits of ${tasks.join(', ')} have no effect, because the pool asyncio runs tasks that are not ` +
     'async def in threads: define them with async def, or route them to a pool with prefork',
   CallsRunAlone: (tasks) =>
-    `the calls of ${tasks.join(', ')} run alone and not in batches, because the class has its own __call__, which ` +
-    "expects one call: if that __call__ only sets up a context, as Flask's does, set batch_through_call=True on the " +
-    'task, and it surrounds each batch',
+    `the calls of ${tasks.join(', ')} run alone and not in batches, because the class has its own __call__, ` +
+    "on_failure or after_return, which expects one call: if that __call__ only sets up a context, as Flask's does, " +
+    'set batch_through_call=True on the task; if a failed run leaves nothing for those hooks to roll back, set ' +
+    'batch_cleans_up=True',
   PoolTypeDiffers: (types) =>
     `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` +
     'set spec.celery.pool to that value, or remove worker_pool from the app',

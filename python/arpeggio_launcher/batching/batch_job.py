@@ -14,7 +14,7 @@ import pickle
 import time
 from typing import Any, Callable, Iterator, NamedTuple
 
-from celery import current_app, signals, states
+from celery import current_app, signals, states, uuid
 from celery.app import trace
 from celery.exceptions import SoftTimeLimitExceeded
 
@@ -35,7 +35,7 @@ class Order(NamedTuple):
 
     # The fields and the embedded signatures of each call.
     messages: list[tuple[dict[str, Any], Any]]
-    # Whether an earlier job has run the first hooks of these calls.
+    # Whether an earlier job has run `before_start` for these calls.
     has_begun: bool
     journal_path: str
     # The shorter of the time limits that the pool enforces.
@@ -79,7 +79,7 @@ class BatchJob:
         finally:
             self._journal.read()
             for call in self._calls:
-                has_begun = call.has_begun or not has_first_hooks(self._task)
+                has_begun = call.has_begun or call.skips_before_start or not has_first_hooks(self._task)
                 if has_begun and not call.end and call.index in self._journal.withdrawn:
                     call.postrun = call.postrun or {'retval': None, 'state': None}
                 call.close()
@@ -88,7 +88,7 @@ class BatchJob:
         """Returns the calls that their hooks accept, in groups that may share a run."""
         if self._order.has_begun or not has_first_hooks(self._task):
             for call in self._calls:
-                call.has_begun = self._order.has_begun
+                call.skips_before_start = self._order.has_begun
             return [self._calls]
         groups: list[tuple[object, list[Call]]] = []
         for call in self._calls:
@@ -100,8 +100,8 @@ class BatchJob:
                 self._finish(call)
                 call.close()
                 continue
-            # Otherwise the hooks must run again in another job, which has only the message.
-            if call.has_sent_arguments and not call.has_variables:
+            # Otherwise the hook must run again in another job, which has only the message.
+            if call.has_sent_arguments and not call.has_variables and trace.task_has_custom(self._task, 'before_start'):
                 self._journal.add('begun', call.index)
             effect = self._effect_of_hooks(call)
             group = next((calls for each, calls in groups if is_equal(each, effect)), None)
@@ -236,6 +236,11 @@ class BatchJob:
         finally:
             if signals.task_postrun.receivers:
                 send_signal(trace.send_postrun, task, request, **outcome)
+                if len(calls) > 1 and outcome['state'] != states.SUCCESS:
+                    # A receiver that skips signals without an id must roll back too, or the next run would commit.
+                    request.id = uuid()
+                    send_signal(trace.send_prerun, task, request)
+                    send_signal(trace.send_postrun, task, request, **outcome)
 
     @contextlib.contextmanager
     def _logging(self, calls: list[Call]) -> Iterator[None]:

@@ -34,6 +34,8 @@ class Call:
     value: Any = UNKNOWN
     traceback: Any = None
     has_begun = False
+    # Whether an earlier job has run its `before_start`. `task_prerun` is sent again, to set up this process.
+    skips_before_start = False
     # Whether its first hooks have left the arguments as they were sent, and whether `before_start` has set variables
     # or attributes of the request.
     has_sent_arguments = has_variables = False
@@ -129,10 +131,10 @@ def skip_repeated_prerun(send: Callable[..., Any], *args: Any, **about: Any) -> 
 
 
 def skip_repeated_before_start(hook: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
-    call = _resume(request.args)
-    if call and call.refusal is not None:
+    call = None if request.is_eager else traced.get(id(request.args))
+    if call and _resume(request.args) and call.refusal is not None:
         raise call.refusal
-    return None if call else hook(task, request, args, kwargs)
+    return None if call and (call.has_begun or call.skips_before_start) else hook(task, request, args, kwargs)
 
 
 def defer_postrun(send: Callable[..., Any], *args: Any, **about: Any) -> Any:

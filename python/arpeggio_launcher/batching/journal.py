@@ -25,7 +25,7 @@ class Journal:
         # Whether the job may begin no further stage.
         self.is_stopped = False
         self.is_split = False
-        # The calls whose `task_prerun` and `before_start` have run, and those that were terminated.
+        # The calls whose `before_start` need not run again, and those that were terminated.
         self.begun: set[int] = set()
         self.withdrawn: set[int] = set()
         # Pickled lists of the calls that have ended. Only the main process takes them.

@@ -32,7 +32,7 @@ from ..raised_errors import brief
 from .batch_job import Order, run_batch
 from .journal import Journal
 
-# Receives a batch whose job has ended, and its undecided calls, each with whether its first hooks have run.
+# Receives a batch whose job has ended, and its undecided calls, each with whether its `before_start` has run.
 OnEnd = Callable[['RunningBatch', 'list[tuple[Request, bool]]'], None]
 
 

@@ -31,6 +31,8 @@ if TYPE_CHECKING:
     from .batch_results import BatchResults
 
 METHODS_OF_ONE_CALL = ('retry', 'replace', 'add_to_chord', 'update_state', 'send_event')
+# An app may roll back only in these, and they cannot follow a failed shared run, which ends no call.
+CLEANUP_HOOKS = frozenset(('on_failure', 'after_return'))
 SHARED_FIELDS = ('task', 'retries', 'timelimit', 'hostname', 'delivery_info')
 
 
@@ -77,8 +79,8 @@ class SharedRuns:
         self.restart_limits: Callable[[], object] = parts.restart_limits if parts else bool
         # Read now, before monitoring agents add their own.
         self._own_calls = own_calls_of(task)
-        # The class whose `__call__` makes the calls run alone.
-        self.blocking_class = ''
+        # The class whose `__call__` or hooks make the calls run alone.
+        self.blocking_class = '' if getattr(task, 'batch_cleans_up', False) else _class_with_cleanup_hooks(task)
         if self._own_calls and not getattr(task, 'batch_through_call', False):
             self.blocking_class = self._own_calls[0].__qualname__.rpartition('.')[0].rpartition('.')[2] or task.name
         task.arpeggio_outcome_of = self._outcome_of
@@ -142,6 +144,11 @@ class SharedRuns:
             with as_current(task, each):
                 method(*args, **kwargs)
         return None
+
+
+def _class_with_cleanup_hooks(task: Task) -> str:
+    classes = task.__class__.__mro__
+    return next((each.__name__ for each in classes[: classes.index(Task)] if CLEANUP_HOOKS & vars(each).keys()), '')
 
 
 def _shared_by(mappings: Sequence[Mapping[str, Any]], names: Sequence[str]) -> dict[str, Any]:

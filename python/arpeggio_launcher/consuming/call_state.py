@@ -48,7 +48,7 @@ class CallState:
     batch_index = 0
     # Whether the call runs alone, because its batch ended without an outcome for it.
     is_undecided = False
-    # Whether `task_prerun` and `before_start` have run for it in that batch.
+    # Whether `before_start` has run for it in that batch.
     has_run_hooks = False
 
     # The record of the current attempt, from its start on.

@@ -6,7 +6,7 @@ import sys
 
 from celery import Task
 
-# By the name of a `BatchTask`, the class whose own `__call__` makes its calls run alone. The lease reports them.
+# By the name of a `BatchTask`, the class whose own `__call__` or hooks make its calls run alone. For the lease.
 own_call_classes: dict[str, str] = {}
 
 

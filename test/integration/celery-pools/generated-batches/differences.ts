@@ -81,13 +81,14 @@ function hooksOf(call: Call, ledger: readonly Note[]): readonly string[] {
 }
 
 /**
- * First hooks whose effect was in an interrupted job must run again, as for a new attempt. Otherwise the result would
- * be wrong. Only an app whose calls can interrupt a job gets this exception.
+ * After an interrupted job, `task_prerun` is sent again, and `before_start` runs again if its effect was in that job.
+ * Otherwise the result would be wrong. Only an app whose calls can interrupt a job gets this exception.
  */
 function withoutInterruptedAttempt(app: App, hooks: readonly string[]): readonly string[] {
   const hasEffect = app.hooks.includes('before_start') && app.habits.some((habit) => habit.startsWith('beforeStart'));
   const isInterrupted = app.calls.some(({ does }) => /^exits|isKilled|hangs|catches|isTerminated/.test(does));
-  if (!hasEffect || !(isInterrupted || app.seconds.sharedRun)) return hooks;
+  if (!(isInterrupted || app.seconds.sharedRun)) return hooks;
+  if (!hasEffect) return withoutRepeatedPrerun(hooks);
   const attemptOf = (text: string): string => text.split(':')[0]!;
   const lastStart = (text: string): number =>
     hooks.findLastIndex((each) => each.startsWith(`${attemptOf(text)}:before_start`));
@@ -96,6 +97,11 @@ function withoutInterruptedAttempt(app: App, hooks: readonly string[]): readonly
       !/^\d+:(task_prerun|before_start|function)/.test(text) ||
       at >= lastStart(text) - (hooks[lastStart(text) - 1]?.includes(':task_prerun') ? 1 : 0),
   );
+}
+
+function withoutRepeatedPrerun(hooks: readonly string[]): readonly string[] {
+  const kept = hooks.filter((text, at) => !text.includes(':task_prerun') || hooks.indexOf(text) === at);
+  return kept.filter((text, at) => !(text.endsWith(':function') && text === kept[at - 1]));
 }
 
 /** A task that the function sends may be repeated, and may have no parent. It never has another call as its parent. */

@@ -303,14 +303,18 @@ def define(spec):
     app.task(name=spec['name'], base=type('Base', (BatchTask,), members), bind=True, **options)(function)
 
 
+def is_received(sender, task_id):
+    return sender.name in SPECS and (task_id or not SPECS[sender.name].get('skipsWithoutId'))
+
+
 def task_prerun(sender, task_id, **_):
-    if sender.name in SPECS:
+    if is_received(sender, task_id):
         note_hook(sender, 'task_prerun', task_id)
         session.tenant_of_signal = tenant_of(sender.request)
 
 
 def task_postrun(sender, task_id, state, retval, **_):
-    if sender.name in SPECS:
+    if is_received(sender, task_id):
         note_hook(sender, 'task_postrun', task_id, state, retval)
         session.uncommitted, session.tenant_of_signal = [], None
 

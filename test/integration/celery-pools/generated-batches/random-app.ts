@@ -49,6 +49,8 @@ export interface App {
   returns: 'list' | 'None' | 'tuple';
   /** The seconds that each run, each run of several items, or a hook takes. */
   readonly seconds: Partial<Record<'run' | 'sharedRun' | 'before_start' | 'on_success', number>>;
+  /** Whether the receivers of `task_prerun` and `task_postrun` do nothing for the `task_id` None. */
+  skipsWithoutId?: boolean;
   terminateSignal?: 'SIGTERM' | 'SIGKILL' | 'SIGUSR1';
   readonly calls: Call[];
 }
@@ -163,6 +165,7 @@ export function randomApp(seed: number, pool: PoolType): App {
   const chance = new SeededRandom(seed, 'app');
   const app = healthyApp(`seed-${seed}`, chance);
   const faults = faultsOf(pool);
+  app.skipsWithoutId = seed % 2 === 0;
   app.faults.push(faults[(seed - 1) % faults.length]!);
   if (app.faults[0]! in runFaults) {
     // These faults take seconds, which only a shared run is worth.
@@ -194,6 +197,7 @@ function healthyApp(name: string, chance: SeededRandom): App {
     batch_size: chance.pick([2, 4, 8, 8, 16]),
     batch_wait: chance.pick([0, 0.5, 0.5, 1, 1]),
     max_retries: MAX_RETRIES,
+    batch_cleans_up: true,
     ...chance.pick([{}, { acks_late: true }, { acks_late: false }]),
     ...(isAcross && { batch_across: ['tenant'] }),
     ...(wrapper === 'context' && { batch_through_call: true }),
