@@ -49,7 +49,7 @@ test('the steps of a batch store their small results together, and each the same
   const pod = await startLaunched({ ...options, podUid: 'pod' });
   onTestFinished(() => pod.stop(0).then(() => undefined));
   let log = '';
-  for (const stream of [pod.child.stdout, pod.child.stderr]) stream.on('data', (text) => (log += String(text)));
+  for (const stream of [pod.child.stdout, pod.child.stderr]) stream?.on('data', (text) => (log += String(text)));
 
   const [together, alone] = JSON.parse(await runPython(options, source)) as Record<string, unknown>[];
   expect(together).toEqual(alone);
