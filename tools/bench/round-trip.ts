@@ -1,17 +1,12 @@
 // Implements `npm run bench -- --round-trip`: puts a proxy that delays the traffic in front of each Redis and RabbitMQ,
 // and measures the round trip that results.
-import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { withPort } from '../../test/support/connection.ts';
-import { startBoundProcess } from '../../test/support/processes/bound-process.ts';
 import { startLocalRedis } from '../../test/support/redis/server-process.ts';
-import { cachedInstall } from '../cluster/cached-install.ts';
-import { runCommand } from '../cluster/command.ts';
 import type { BenchOptions } from './bench-options.ts';
+import { startGoServer } from './go-server.ts';
 import { percentile } from './percentile.ts';
-import { untilStarted } from './programs.ts';
 
-const source = join(import.meta.dirname, 'delay-proxy', 'main.go');
 const PINGS = 200;
 
 type Delay = Pick<BenchOptions, 'roundTripMs'>;
@@ -31,18 +26,9 @@ export interface RoundTrip {
 /** Starts a proxy for the server at this loopback URL. Without `--round-trip`, the URL stays as it is. */
 export async function startDelayProxy({ roundTripMs }: Delay, url: string): Promise<Endpoint> {
   if (roundTripMs === undefined) return { url, stop: () => Promise.resolve() };
-  const folder = await cachedInstall({
-    name: 'delay-proxy',
-    files: [source],
-    needs: { program: 'go', from: 'https://go.dev/dl' },
-    install: (into) =>
-      runCommand('go', ['build', '-trimpath', '-o', join(into, 'delay-proxy'), source], { env: { CGO_ENABLED: '0' } }),
-  });
   const args = ['-port', new URL(url).port, '-delay', `${roundTripMs.toFixed(3)}ms`];
-  const proxy = startBoundProcess([join(folder, 'delay-proxy'), ...args]);
-  const port = (): number => Number(/listening on .*:(\d+)\n/.exec(proxy.output())?.[1]);
-  await untilStarted('the proxy of --round-trip', proxy, () => Promise.resolve(port() > 0));
-  return { url: withPort(url, port()), stop: () => proxy.stop() };
+  const { port, stop } = await startGoServer('delay-proxy', args);
+  return { url: withPort(url, port), stop };
 }
 
 /** Starts a Redis that is as far away as `--round-trip` says. */

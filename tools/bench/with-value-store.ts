@@ -4,7 +4,7 @@ import { Redis } from 'ioredis';
 import { plainConnection } from '../../test/support/connection.ts';
 import { startLaunched, type LaunchOptions } from '../../test/support/launched-celery.ts';
 import { openTestNamespace } from '../../test/support/kubernetes/namespace.ts';
-import { startObjectStore } from '../../test/support/servers/object-store.ts';
+import { startObjectStore, type ObjectStore } from '../../test/support/servers/object-store.ts';
 import type { Bench } from './bench.ts';
 import { celeryApp, celeryProcesses } from './celery-peer.ts';
 import { launcherOf } from './celery-pool.ts';
@@ -19,7 +19,11 @@ export interface ValueStoreSetup {
   readonly workerPids: Readonly<Record<(typeof runtimes)[number], number>>;
 }
 
-type Workers = Pick<LaunchOptions, 'app' | 'requirements'> & { readonly concurrency: number };
+type Workers = Pick<LaunchOptions, 'app' | 'requirements'> & {
+  readonly concurrency: number;
+  /** The store that they use. Default: a new MinIO. */
+  readonly store?: Pick<ObjectStore, 'keys' | 'stop'>;
+};
 
 // A deleted namespace keeps its name for a while, and each needs a Redis database that no other row uses.
 let opened = 0;
@@ -40,10 +44,10 @@ export async function withValueStore<T>(
 
 async function open(
   { api, client, options, ...bench }: Bench,
-  workers: Workers,
+  { store, ...workers }: Workers,
   undo: (() => unknown)[],
 ): Promise<ValueStoreSetup> {
-  const objects = await startObjectStore();
+  const objects = store ?? (await startObjectStore());
   undo.push(() => objects.stop());
   const namespace = `bench-values-${opened}`;
   const redisUrl = bench.redisUrl.replace(/\/\d+$/, opened++ === 0 ? '/2' : '/119');

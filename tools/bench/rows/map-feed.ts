@@ -1,9 +1,12 @@
 // Benchmark row `map-feed`: how busy a map with `batch` keeps a model, in a pool with one slot and default settings. The
 // model waits 50 ms for a simulated device. Each figure is the map's rate of batches, divided by that of a plain loop.
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ROOT } from '../../../scripts/command.ts';
 import { withGreenPools } from '../../../test/support/celery/celery.ts';
 import type { BenchOptions } from '../bench-options.ts';
+import { startGoServer } from '../go-server.ts';
 import type { Figure, Row, Values } from '../row.ts';
 import { sized } from '../size.ts';
 import { runtimes, withValueStore } from '../with-value-store.ts';
@@ -27,17 +30,34 @@ export const mapFeedRow: Row = {
         what: `a map with batches of 50 ms on a simulated device, relative to a plain script: ${runtime}, ${what}`,
         unit: '×',
         better: 'Higher',
-        target: 0.9,
+        target: key === 'fetch' ? 0.8 : 0.9,
       })),
     ),
-  ours: (bench, { measureRounds }) => {
+  ours: async (bench, { measureRounds }) => {
     const app = join(ROOT, 'tools', 'bench', 'celery', 'map_feed_app.py');
-    const workers = { app, requirements: withGreenPools, concurrency: 1 };
-    return withValueStore(bench, ({ feed }) => measureRounds(() => measure(bench.options, feed)), workers);
+    const store = await startSlowStore();
+    const workers = { app, requirements: withGreenPools, concurrency: 1, store };
+    return withValueStore(bench, ({ feed }) => measureRounds(() => measure(bench.options, feed, store)), workers);
   },
 };
 
-async function measure(options: BenchOptions, feed: WorkflowClient): Promise<Values> {
+type SlowStore = Awaited<ReturnType<typeof startSlowStore>>;
+
+/** Starts an object store with the latency and bandwidth of S3. */
+async function startSlowStore() {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-slow-store-'));
+  const { port, stop } = await startGoServer('slow-store', ['-folder', folder]);
+  const values = `s3://results/team?endpoint=http://127.0.0.1:${port}`;
+  return {
+    keys: { values, valuesAccessKey: 'any', valuesSecretKey: 'any' },
+    clear: (): void => {
+      for (const name of readdirSync(folder)) rmSync(join(folder, name));
+    },
+    stop: (): Promise<void> => stop().then(() => rmSync(folder, { recursive: true })),
+  };
+}
+
+async function measure(options: BenchOptions, feed: WorkflowClient, store: SlowStore): Promise<Values> {
   const batches = Math.max(2, sized(options, 40));
   const values: Record<string, number> = {};
   for (const runtime of runtimes) {
@@ -56,6 +76,7 @@ async function measure(options: BenchOptions, feed: WorkflowClient): Promise<Val
       const steps = given === 0 ? [{ map: { ...infer, range } }] : [{ map: prepare }, { map: infer }];
       const plain = await rateOf({ task: 'script', args: [Math.min(batches, 10), batch, returned] });
       values[key + runtime] = (await rateOf(...steps)) / plain;
+      store.clear();
     }
   }
   return values;
