@@ -29,8 +29,11 @@ export interface ValueStore {
   /** Identifies the store in references, without credentials and without a trailing slash: `s3://bucket/prefix`. */
   readonly url: string;
   put(location: ValueLocation, content: Buffer): Promise<void>;
-  /** Resolves to undefined if there is no such object. */
-  get(location: ValueLocation): Promise<Buffer | undefined>;
+  /**
+   * Resolves to a buffer that the caller owns, or to undefined if there is no such object. `bytes`: its expected size,
+   * which only speeds up the read.
+   */
+  get(location: ValueLocation, bytes?: number): Promise<Buffer | undefined>;
   /** Removes all objects of a run. Idempotent. */
   removeRun(run: string): Promise<void>;
 }

@@ -80,11 +80,11 @@ class LocalValues(ValueStore):
     def __init__(self) -> None:
         super().__init__(urlsplit('memory://values'))
 
-    def get(self, name: str) -> bytes:
+    def _read_into(self, name: str, buffer: memoryview) -> None:
         text: str | None = link.request('getValue', name=name)
         if text is None:
             raise StoreRefused(f'it {GONE_VALUE}')
-        return base64.b64decode(text)
+        buffer[:] = base64.b64decode(text)
 
     def put(self, name: str, content: bytes) -> None:
         link.request('putValue', name=name, base64=base64.b64encode(content).decode())

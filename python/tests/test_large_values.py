@@ -105,8 +105,8 @@ def fetched_ahead(volume, name):
     request = Context(args=[[reference]], kwargs={}, delivery_info={}, **fields)
     arguments = LargeArguments(volume, None)
     with memory_files.create_file(request.delivery_info, memory_files.INPUT) as file:
-        with contextlib.suppress(StoreRefused):
-            memory_files.write_values(file, arguments.fetch_ahead(request))
+        with contextlib.suppress(ValueUnavailable):
+            arguments.fetch_ahead(request, file)
         volume.delete_run('run-1')
         return arguments.resolve(request, request.args, {})[0]
 

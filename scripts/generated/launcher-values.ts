@@ -21,7 +21,7 @@ import { limits } from '#core/base/limits.ts';
 import { republishedHeader, routedHeader } from '#core/celery/amqp-message.ts';
 import { binaryHeader, defaultTensorKey } from '#core/celery/values/binary-value.ts';
 import { maxPreviewLength, omittedKey, previewField } from '#core/celery/values/preview.ts';
-import { streamHeader, listReadLimits } from '#core/celery/values/streamed-arguments.ts';
+import { byteRangeLimits, streamHeader, listReadLimits } from '#core/celery/values/streamed-arguments.ts';
 import { copyResultsHeader, copyResultsTask } from '#core/celery/results/copy-request.ts';
 import { errbackHeader } from '#core/celery/carrier.ts';
 import { describeAppProtocol } from '#core/celery/describe-app-protocol.ts';
@@ -226,6 +226,9 @@ const sections: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
     STREAM_HEADER: streamHeader,
     LIST_AHEAD_BYTES: listReadLimits.aheadBytes,
     VALUE_READ_CONCURRENCY: listReadLimits.atOnce,
+    MIN_BYTE_RANGE: byteRangeLimits.minBytes,
+    BYTE_RANGES_PER_VALUE: byteRangeLimits.perValue,
+    BYTE_RANGES_PER_PROCESS: byteRangeLimits.perProcess,
     UNREAD_RESULTS: refusals.unavailableArgumentMessage,
     GONE_RESULTS: refusals.missingResultsMessage,
     BINARY_NEEDS_STORE: refusals.binaryNeedsStoreMessage,

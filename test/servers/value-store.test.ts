@@ -48,7 +48,7 @@ describe.each(stores)('a store for large task arguments and results (%s)', (_kin
     expect(await store.get(place)).toBeUndefined();
     await store.put(place, content);
     await store.put(place, content);
-    expect((await store.get(place))?.equals(content)).toBe(true);
+    expect((await store.get(place, content.length))?.equals(content)).toBe(true);
     expect(await store.get({ ...place, run: 'run-2' })).toBeUndefined();
   });
 

@@ -1,6 +1,7 @@
 // The worker's handling of large values: fetches the arguments that a message passes by reference, and moves a large or
 // binary result to the value store (S3 or a volume), leaving a reference in its place. Store errors are retried.
 import { createHash } from 'node:crypto';
+import { setImmediate } from 'node:timers/promises';
 import { elements, entries } from '#core/base/json-span.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import { limits } from '#core/base/limits.ts';
@@ -40,6 +41,7 @@ const storeRetryDelaysMs = [250, 1_000, 4_000, 15_000, 40_000, 60_000, 60_000, 6
 const fetchRetryDelaysMs = [250, 1_000, 4_000, 10_000, 15_000];
 /** A refusal may come from a server that is just starting, so it is retried, but not for long. */
 const maxRefusals = 3;
+const hashSliceBytes = 4 * 1024 * 1024;
 
 export interface LargeValuesPorts extends Pick<WorkerClock, 'after' | 'nowMs'> {
   /** Absent if the connection names no value store. */
@@ -173,9 +175,9 @@ export class LargeValues {
     if (url !== `${values.url}/${run}/${digest}` || !/^[0-9a-f]{64}$/.test(digest))
       throw new Error(`${what}, but this worker can read values only from ${values.url}/${run}`);
     return this.#withRetries(fetchRetryDelaysMs, async () => {
-      const found = await values.get({ run, digest });
+      const found = await values.get({ run, digest }, bytes);
       if (found === undefined) throw new MissingValue(`${what}, and ${missingValueMessage}`, url);
-      if (found.length !== bytes || digestOf(found) !== digest)
+      if (found.length !== bytes || (await digestInSlices(found)) !== digest)
         throw new MissingValue(`${what}, and was changed there`, url);
       return found;
     });
@@ -241,6 +243,16 @@ function runOf({ headers }: TaskMessage): string {
 
 function digestOf(content: Buffer): string {
   return createHash('sha256').update(content).digest('hex');
+}
+
+/** Pauses between slices, so that the worker starts the next call and receives other values meanwhile. */
+async function digestInSlices(content: Buffer): Promise<string> {
+  const hash = createHash('sha256');
+  for (let start = 0; start < content.length; start += hashSliceBytes) {
+    if (start > 0) await setImmediate();
+    hash.update(content.subarray(start, start + hashSliceBytes));
+  }
+  return hash.digest('hex');
 }
 
 function failed(type: CeleryExceptionName, error: unknown): Failed {

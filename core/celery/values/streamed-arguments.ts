@@ -14,3 +14,11 @@ export const listReadLimits = {
   /** Maximum number of values that are fetched concurrently. Together they have at most `aheadBytes`. */
   atOnce: 8,
 } as const;
+
+/** How a worker reads one value from an object store in parallel requests, in both runtimes. */
+export const byteRangeLimits = {
+  minBytes: 1024 * 1024,
+  perValue: 8,
+  /** Beyond this, a value is read with one request. */
+  perProcess: 32,
+} as const;

@@ -16,7 +16,8 @@ export class MemoryValueStore implements ValueStore {
   }
 
   get(location: ValueLocation): Promise<Buffer | undefined> {
-    return Promise.resolve(this.#objects.get(pathOf(location)));
+    const content = this.#objects.get(pathOf(location));
+    return Promise.resolve(content && Buffer.from(content));
   }
 
   removeRun(run: string): Promise<void> {

@@ -103,8 +103,8 @@ export class IndexedValueStore implements ValueStore {
     await this.#register(location.run);
   }
 
-  get(location: ValueLocation): Promise<Buffer | undefined> {
-    return this.#store.get(location);
+  get(location: ValueLocation, bytes?: number): Promise<Buffer | undefined> {
+    return this.#store.get(location, bytes);
   }
 
   /** Removes the objects first, so that after a failure the run is still in the index. */

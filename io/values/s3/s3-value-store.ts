@@ -1,26 +1,24 @@
 // The `ValueStore` on S3 and compatible object stores: a minimal client that writes, reads and deletes task results
 // that are too large for Redis. Each run has a folder, and objects are named by their SHA-256.
 import { createHash } from 'node:crypto';
-import { Agent as HttpAgent, request as requestHttp, type IncomingMessage, type RequestOptions } from 'node:http';
-import { Agent as HttpsAgent, request as requestHttps } from 'node:https';
+import { Agent as HttpAgent } from 'node:http';
+import { Agent as HttpsAgent } from 'node:https';
 import { isIP } from 'node:net';
 import { AwsV4Signer } from 'aws4fetch';
 import { chunksOf } from '#core/base/chunks.ts';
 import { defined } from '#core/base/defined.ts';
 import { limits } from '#core/base/limits.ts';
+import { byteRangeLimits } from '#core/celery/values/streamed-arguments.ts';
 import { isSpecialAddress } from '#core/connection/special-address.ts';
 import type { ObjectStoreAccount, ObjectStoreAddress } from '#core/connection/value-address.ts';
 import { classifyStoreError } from '#core/connection/value-store-errors.ts';
-import { readBody } from '../../http-body.ts';
 import { AddressNotAllowed, lookupOption, type AddressGuard } from '../../redis/guarded-connector.ts';
 import { describeConnectFailure } from '../../server-failure.ts';
-import { failOnSilence } from '../../silence-watch.ts';
 import { trustedCaOptions } from '../../trusted-cas.ts';
 import { pathOf, ValueStoreFailure, type ValueLocation, type ValueStore } from '../value-store.ts';
+import { IDLE_TIMEOUT_MS, readRange, sendRequest, type S3Response, type SignedRequest } from './s3-request.ts';
 import { TemporaryCredentials, type S3Credentials } from './temporary-credentials.ts';
 
-/** A server that sends nothing for this long counts as unreachable. */
-const IDLE_TIMEOUT_MS = 30_000;
 /** The most keys that S3 lists in one response. */
 const LIST_PAGE_SIZE = 1_000;
 /** A long list has an object for each member, and deleting them sequentially would take hours. */
@@ -37,11 +35,6 @@ export interface S3ValueStoreOptions {
   readonly accountNow?: () => ObjectStoreAccount | undefined;
   /** Supplies credentials for an address with `isByIdentity`. Default: this pod has no identity. */
   readonly identity?: Pick<TemporaryCredentials, 'now'>;
-}
-
-interface S3Response {
-  readonly status: number;
-  readonly body: Buffer;
 }
 
 interface Page {
@@ -66,6 +59,7 @@ export class S3ValueStore implements ValueStore {
   readonly url: string;
   readonly #options: S3ValueStoreOptions;
   readonly #agent: HttpAgent;
+  #rangesInProgress = 0;
 
   constructor(options: S3ValueStoreOptions) {
     const { address, ca, guard } = options;
@@ -96,11 +90,33 @@ export class S3ValueStore implements ValueStore {
     return response?.status === 200;
   }
 
-  async get(location: ValueLocation): Promise<Buffer | undefined> {
-    const response = await this.#request({ method: 'GET', path: this.#pathOf(pathOf(location)) });
+  async get(location: ValueLocation, bytes = 0): Promise<Buffer | undefined> {
+    const response = await this.#request(
+      { method: 'GET', path: this.#pathOf(pathOf(location)) },
+      async (request) => (await this.#readInRanges(request, bytes)) ?? sendRequest(request),
+    );
     if (response.status === 200) return response.body;
     if (response.status === 404 && codeOf(response) === 'NoSuchKey') return undefined;
     throw this.#errorOf(response);
+  }
+
+  /**
+   * S3 limits the bandwidth of each request, so a large object is read in parallel byte ranges. Undefined if one request
+   * must read it instead: it is small, or a range has failed, as when a proxy ignores `Range` or limits connections.
+   */
+  async #readInRanges(request: SignedRequest, bytes: number): Promise<S3Response | undefined> {
+    const { minBytes, perValue, perProcess } = byteRangeLimits;
+    const count = Math.min(Math.floor(bytes / minBytes), perValue, perProcess - this.#rangesInProgress);
+    if (!(count > 1 && bytes <= limits.largeValueBytes)) return undefined;
+    const body = Buffer.allocUnsafeSlow(bytes);
+    const startOf = (nth: number): number => Math.floor((body.length * nth) / count);
+    this.#rangesInProgress += count;
+    const reads = Array.from({ length: count }, (_, nth) => readRange(request, body, startOf(nth), startOf(nth + 1)));
+    const outcomes = await Promise.allSettled(reads);
+    this.#rangesInProgress -= count;
+    // Another request to an unreachable store would double the wait.
+    if (outcomes.every(({ status }) => status === 'rejected')) await reads[0];
+    return outcomes.every((each) => each.status === 'fulfilled' && each.value) ? { status: 200, body } : undefined;
   }
 
   /** Uses only the permission to list, which may be all that the operator has. */
@@ -145,10 +161,10 @@ export class S3ValueStore implements ValueStore {
     return `/${this.#options.address.bucket}/${joined(prefix, name).split('/').map(encodeURIComponent).join('/')}`;
   }
 
-  async #request(request: S3Request): Promise<S3Response> {
+  async #request(request: S3Request, send = sendRequest): Promise<S3Response> {
     const credentials = await this.#credentials();
     try {
-      return await this.#send(request, credentials);
+      return await send(await this.#sign(request, credentials));
     } catch (error) {
       throw new ValueStoreFailure(describeConnectFailure(this.#options.address, error, describeServer), {
         cause: error,
@@ -161,10 +177,10 @@ export class S3ValueStore implements ValueStore {
     return accountNow?.() ?? (address.isByIdentity === true ? identity.now() : address);
   }
 
-  async #send(
+  async #sign(
     { method, path, query = {}, body, bodyDigest = emptyDigest }: S3Request,
     credentials: S3Credentials,
-  ): Promise<S3Response> {
+  ): Promise<SignedRequest> {
     const { address, guard } = this.#options;
     if (address.isGuarded) refuseSpecialAddress(address.host, guard);
     const { accessKey: accessKeyId, secretKey: secretAccessKey, sessionToken } = credentials;
@@ -180,7 +196,7 @@ export class S3ValueStore implements ValueStore {
     const signed = await new AwsV4Signer({ method, url: url.href, headers, ...account }).sign();
     const length = { 'content-length': String(body?.length ?? 0) };
     const settings = { method, agent: this.#agent };
-    return sendRequest(url, { ...settings, headers: { ...Object.fromEntries(signed.headers), ...length } }, body);
+    return { url, settings, headers: { ...Object.fromEntries(signed.headers), ...length }, body };
   }
 
   #errorOf(response: S3Response): ValueStoreFailure {
@@ -202,23 +218,6 @@ function urlOf({ tls, host, port }: ObjectStoreAddress, path: string, query: Rea
   const url = new URL(`${tls ? 'https' : 'http'}://${isIP(host) === 6 ? `[${host}]` : host}:${port}${path}`);
   for (const [name, value] of Object.entries(query)) url.searchParams.set(name, value);
   return url;
-}
-
-function sendRequest(url: URL, settings: RequestOptions, body: Buffer | undefined): Promise<S3Response> {
-  return new Promise((resolve, reject) => {
-    const onResponse = (response: IncomingMessage): void => {
-      bodyOf(response).then((content) => resolve({ status: response.statusCode ?? 0, body: content }), reject);
-    };
-    const send = url.protocol === 'https:' ? requestHttps : requestHttp;
-    const request = send(url, settings, onResponse);
-    failOnSilence(request, IDLE_TIMEOUT_MS);
-    request.once('error', reject);
-    request.end(body);
-  });
-}
-
-function bodyOf(response: IncomingMessage): Promise<Buffer> {
-  return readBody(response, limits.largeValueBytes, () => new Error('the response is too large'));
 }
 
 function codeOf({ body }: S3Response): string | undefined {

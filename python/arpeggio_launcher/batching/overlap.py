@@ -28,7 +28,7 @@ from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import snapshot_of
 from ..large_values.arguments import LargeArguments
-from ..large_values.memory_files import INPUT, OUTPUT, create_file, map_values, write_values
+from ..large_values.memory_files import INPUT, OUTPUT, create_file, map_values
 from ..large_values.results import LargeResults
 from ..pod import Pod
 from ..shared_with_operator import BATCH_HEADER, GIVEN_VALUES_HEADER, ON_LOST_HEADER
@@ -157,7 +157,7 @@ class Overlap:
 
     def _fetch(self, request: Request, file: io.FileIO) -> None:
         with contextlib.suppress(Exception):  # The task then fetches its values itself, and reports the error.
-            write_values(file, self._arguments.fetch_ahead(request._context))
+            self._arguments.fetch_ahead(request._context, file)
         fcntl.flock(file, fcntl.LOCK_UN)
 
     def _store(self, request: Request, backend: Any, results: dict[str, Any], outcome: Any) -> None:

@@ -5,9 +5,9 @@ A retry sends the same references again, because Celery's request keeps the argu
 
 from __future__ import annotations
 
-import hashlib
-from concurrent.futures import ThreadPoolExecutor
-from typing import Any, Callable, Iterator
+import io
+from collections import deque
+from typing import Any, Callable
 
 from celery import Task
 from celery.app.task import Context
@@ -16,11 +16,11 @@ from kombu.message import Message
 
 from .. import shared_with_operator as shared
 from ..replacing import Wrapper
-from .memory_files import INPUT, MAX_BYTES, map_values, open_file
-from .reader import ValueReader
+from .memory_files import INPUT, MAX_BYTES, map_values, new_values, open_file
+from .reader import ValueReader, fetch_each
 from .results import RESULT_HEADERS, ValueNotStored
 from .sources import ReadResults, Sources
-from .store import StoreRefused, ValueStore, run_of
+from .store import ValueStore, run_of
 from .streamed_lists import restore_references, streamed
 
 VALUE_HEADERS = (*RESULT_HEADERS, shared.GIVEN_VALUES_HEADER, shared.STREAM_HEADER, shared.NAME_WORKER_HEADER)
@@ -58,17 +58,15 @@ class LargeArguments:
         }
         return values, named
 
-    def fetch_ahead(self, request: Context) -> Iterator[tuple[str, bytes]]:
-        """Fetches the values of a task that has not started. Each is checked while the caller copies it."""
+    def fetch_ahead(self, request: Context, file: io.FileIO) -> None:
+        """Fetches the values of a task that has not started, straight into its file in memory."""
         sources = Sources(self._store, self._read_results, run_of(request), is_ahead=True)
         given = [] if request.get(shared.STREAM_HEADER) else [*request.args, *request.kwargs.values()]
         reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
-        with ThreadPoolExecutor(1, 'arpeggio-values') as thread:
-            for url, content in reader.fetch_stored(given, MAX_BYTES):
-                digest = thread.submit(hashlib.sha256, content)
-                yield url, content
-                if digest.result().hexdigest() != url[-64:]:
-                    raise StoreRefused('it was changed there')
+        chosen = reader.stored_in(given, MAX_BYTES)
+        with new_values(file, {url: each['bytes'] for url, each in chosen.items()}) as buffers:
+            references = deque(chosen.values())
+            list(fetch_each(lambda each: sources.read_into(each, buffers[each[shared.VALUE_URL_KEY]]), references))
 
     def call_with_values(self, call: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
         if self._store is None and request.get(shared.BINARY_HEADER):

@@ -14,7 +14,7 @@ import json
 import mmap
 import os
 import sys
-from typing import Any, Iterable
+from typing import Any, Iterator
 
 from celery.app.task import Context
 
@@ -46,15 +46,20 @@ def open_file(request: Context, name: str) -> io.FileIO | None:
     return None
 
 
-def write_values(file: io.FileIO, values: Iterable[tuple[str, bytes]]) -> None:
-    """Each value starts a page. The offset of the index is written last, so a reader gets all values or none."""
+@contextlib.contextmanager
+def new_values(file: io.FileIO, sizes: dict[str, int]) -> Iterator[dict[str, memoryview]]:
+    """Yields a buffer to fill for each value. The index is written last, so a reader gets all values or none."""
     index, end = {}, LENGTH_BYTES
-    for key, content in values:
-        start = file.seek(end + -end % mmap.ALLOCATIONGRANULARITY)
-        index[key], end = (start, len(content)), start + len(content)
-        _write_all(file, content)
+    for key, size in sizes.items():
+        start = end + -end % mmap.ALLOCATIONGRANULARITY
+        index[key], end = (start, size), start + size
+    file.truncate(end)
+    view = memoryview(mmap.mmap(file.fileno(), end, **MAP_OPTIONS))
+    yield {key: view[start : start + size] for key, (start, size) in index.items()}
     file.seek(end)
-    _write_all(file, json.dumps(index).encode())
+    text = json.dumps(index).encode()
+    if file.write(text) != len(text):
+        raise OSError('a file in memory has no space left')
     os.pwrite(file.fileno(), end.to_bytes(LENGTH_BYTES, 'little'), 0)
 
 
@@ -66,8 +71,3 @@ def map_values(file: io.FileIO) -> dict[str, Any]:
         key: mmap.mmap(file.fileno(), size, access=mmap.ACCESS_COPY, offset=start, **MAP_OPTIONS)
         for key, (start, size) in (json.loads(file.readall()) if index_at else {}).items()
     }
-
-
-def _write_all(file: io.FileIO, content: bytes) -> None:
-    if file.write(content) != len(content):
-        raise OSError('a file in memory has no space left')

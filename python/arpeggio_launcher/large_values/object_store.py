@@ -13,13 +13,16 @@ import os
 import re
 import ssl
 import time
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
+from typing import Iterator
 from urllib.parse import SplitResult, parse_qsl, urlsplit
 
 from .. import shared_with_operator as shared
 from ..connections.certificate_rules import describe_refusal
 from ..pod import Pod
 from .aws_hosts import aws_url_of
+from .kept_connections import KeptConnections
 from .store import StoreRefused, ValueStore
 from .temporary_keys import Keys, TemporaryKeys
 
@@ -39,12 +42,54 @@ class ObjectStore(ValueStore):
         self._region = options.get('region') or 'us-east-1'
         self._server = urlsplit(options.get('endpoint') or aws_url_of('s3', self._region))
         self._identity = TemporaryKeys(os.environ) if options.get('identity') else None
+        self._connections = KeptConnections(self._connect)
+        # The number of ranges of each read that is in progress.
+        self._ranges: list[int] = []
+        os.register_at_fork(after_in_child=self._ranges.clear)
 
-    def get(self, name: str) -> bytes:
-        status, content = self._request('GET', name)
-        if status != 200:
-            raise failure_of(self._server.netloc, status, content)
-        return content
+    def read_and_hash(self, name: str, buffer: memoryview) -> str:
+        return self._read_in_ranges(name, buffer) or super().read_and_hash(name, buffer)
+
+    def _read_into(self, name: str, buffer: memoryview) -> None:
+        with self._response_to('GET', name) as response:
+            if response.status != 200:
+                raise failure_of(self._server.netloc, response.status, response.read())
+            _download(response, buffer)
+
+    def _read_in_ranges(self, name: str, buffer: memoryview) -> str | None:
+        """S3 limits the bandwidth of each request. None if one request must read the object instead: it is small, or
+        a range has failed, as when a proxy ignores `Range` or limits connections.
+        """
+        size, spare = len(buffer), shared.BYTE_RANGES_PER_PROCESS - sum(self._ranges)
+        count = min(size // shared.MIN_BYTE_RANGE, shared.BYTE_RANGES_PER_VALUE, spare)
+        if count < 2:
+            return None
+        # Otherwise each thread would renew the keys and load the CAs. Neither call reaches the store.
+        self._keys()
+        self._connect()
+        threads, digest = ThreadPoolExecutor(count, 'arpeggio-ranges'), hashlib.sha256()
+        self._ranges.append(count)
+        try:
+            bounds = [(size * nth // count, size * (nth + 1) // count) for nth in range(count)]
+            reads = [threads.submit(self._read_range, name, buffer, *each) for each in bounds]
+            for read, (start, end) in zip(reads, bounds):
+                if not read.exception():  # Later ranges arrive meanwhile.
+                    digest.update(buffer[start:end])
+        finally:
+            self._ranges.remove(count)
+            threads.shutdown(wait=False)  # A time limit does not wait for the store.
+        if all(read.exception() for read in reads):  # Another request to an unreachable store would double the wait.
+            reads[0].result()
+        return digest.hexdigest() if all(not read.exception() and read.result() for read in reads) else None
+
+    def _read_range(self, name: str, buffer: memoryview, start: int, end: int) -> bool:
+        with self._response_to('GET', name, range=f'bytes={start}-{end - 1}') as response:
+            if (response.status, response.getheader('content-range')) != (
+                206,
+                f'bytes {start}-{end - 1}/{len(buffer)}',
+            ):
+                return False
+            return _download(response, buffer[start:end]) == end - start
 
     def put(self, name: str, content: bytes) -> None:
         """Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so one is enough."""
@@ -59,19 +104,27 @@ class ObjectStore(ValueStore):
             return False
 
     def _request(self, method: str, name: str, body: bytes = b'') -> tuple[int, bytes]:
+        with self._response_to(method, name, body) as response:
+            return response.status, response.read()
+
+    @contextlib.contextmanager
+    def _response_to(
+        self, method: str, name: str, body: bytes = b'', **more: str
+    ) -> Iterator[http.client.HTTPResponse]:
         path = f'/{self._root}/{name}'
         headers = self._signed_headers(method, path, hashlib.sha256(body).hexdigest())
-        connection = self._connect()
-        try:
-            connection.request(method, path, headers={**headers, 'content-length': str(len(body))})
+
+        def send(connection: http.client.HTTPConnection) -> http.client.HTTPResponse:
+            connection.request(method, path, headers={**headers, **more, 'content-length': str(len(body))})
             _upload(connection, body)
-            response = connection.getresponse()
-            return response.status, response.read()
+            return connection.getresponse()
+
+        try:
+            with self._connections.response_to(send) as response:
+                yield response
         except ssl.SSLCertVerificationError as error:
             refusal = describe_refusal(error, f'the value store at {self._server.netloc}', OTHER_ENDPOINT)
             raise OSError(refusal or str(error)) from None
-        finally:
-            connection.close()
 
     def _connect(self) -> http.client.HTTPConnection:
         host, port = self._server.hostname or '', self._server.port
@@ -109,6 +162,15 @@ def _upload(connection: http.client.HTTPConnection, body: bytes) -> None:
     with contextlib.suppress(ConnectionError, ssl.SSLEOFError):
         for start in range(0, len(view), UPLOAD_CHUNK_BYTES):
             connection.send(view[start : start + UPLOAD_CHUNK_BYTES])
+
+
+def _download(response: http.client.HTTPResponse, buffer: memoryview) -> int:
+    """Returns the number of bytes. Unlike `read`, `readinto` does not notice a response that is cut off."""
+    count = response.readinto(buffer)
+    if response.length and count < len(buffer):
+        raise OSError(f'the connection was closed {response.length} bytes before the end of the response')
+    response.read(1)  # A chunked response has a last, empty chunk.
+    return count
 
 
 @functools.lru_cache(1)

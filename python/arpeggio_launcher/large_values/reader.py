@@ -13,7 +13,7 @@ import json
 import mmap
 from collections import deque
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, Callable, Dict, Iterable, Iterator, Sequence, Tuple
+from typing import Any, Callable, Dict, Iterable, Iterator, Tuple, TypeVar
 
 from kombu.utils.json import JSONEncoder, loads
 
@@ -22,6 +22,7 @@ from .binary import decode_stored, is_list, item_of
 from .libraries import MissingLibrary
 from .sources import Sources, ValueUnavailable
 
+T = TypeVar('T')
 Reference = Dict[str, Any]
 # An entry of a list, once its ranges are read, and about how many bytes it brings into memory.
 Part = Tuple[Any, float]
@@ -57,14 +58,14 @@ class ValueReader:
         value = self.whole(given)
         return (item_of(value, at) for at in range(len(value))) if is_list(value) else value
 
-    def fetch_stored(self, given: list[Any], max_bytes: int) -> Iterator[tuple[str, bytes]]:
-        """The URLs and contents of the objects that `whole` would fetch, as far as they fit into `max_bytes`."""
+    def stored_in(self, given: list[Any], max_bytes: int) -> dict[str, Reference]:
+        """By URL, the objects that `whole` would fetch, as far as they fit into `max_bytes`."""
         chosen: dict[str, Reference] = {}
         for reference in self._references_in(given):
             if reference[shared.VALUE_URL_KEY] not in chosen and reference['bytes'] <= max_bytes:
                 chosen[reference[shared.VALUE_URL_KEY]] = reference
                 max_bytes -= reference['bytes']
-        return zip(chosen, self._contents(deque(chosen.values())))
+        return chosen
 
     def _references_in(self, given: Iterable[Any]) -> Iterator[Reference]:
         for entry, _ in (part for each in given for part in self._parts_of(each)):
@@ -118,7 +119,7 @@ class ValueReader:
         users: dict[str, list[Reference]] = {}
         for entry in filter(self._is_reference, window):
             users.setdefault(entry[shared.VALUE_URL_KEY], []).append(entry)
-        contents = self._contents(deque(each[0] for each in users.values()))
+        contents = fetch_each(self._sources.stored, deque(each[0] for each in users.values()))
         ready: dict[str, deque[deque[Any]]] = {}
         while window:
             entry = window.popleft()
@@ -132,30 +133,33 @@ class ValueReader:
             while items:
                 yield items.popleft()
 
-    def _contents(self, references: deque[Reference]) -> Iterator[bytes]:
-        while references:
-            few = [references.popleft()]
-            while references and len(few) < shared.VALUE_READ_CONCURRENCY and _fit([*few, references[0]]):
-                few.append(references.popleft())
-            contents = deque(self._fetch_all(few))
-            while contents:
-                yield contents.popleft()
-
-    def _fetch_all(self, references: Sequence[Reference]) -> list[bytes]:
-        if len(references) == 1:
-            return [self._sources.stored(references[0])]
-        threads = ThreadPoolExecutor(len(references), 'arpeggio-values')
-        try:
-            return list(threads.map(self._sources.stored, references))
-        finally:
-            threads.shutdown(wait=False)  # A time limit does not wait for the store.
-
     def _stored_bytes(self, entry: Any) -> float:
         return entry['bytes'] * entry.get('count', 1) / entry.get('of', 1) if self._is_reference(entry) else 0
 
     def _is_reference(self, value: Any) -> bool:
         is_dict = isinstance(value, dict)
         return is_dict and value.get(shared.VALUE_MARK_KEY) == self._mark and shared.INLINE_KEY not in value
+
+
+def fetch_each(fetch: Callable[[Reference], T], references: deque[Reference]) -> Iterator[T]:
+    """Fetches a few at once, and yields them in order."""
+    while references:
+        few = [references.popleft()]
+        while references and len(few) < shared.VALUE_READ_CONCURRENCY and _fit([*few, references[0]]):
+            few.append(references.popleft())
+        contents = deque(_fetch_all(fetch, few))
+        while contents:
+            yield contents.popleft()
+
+
+def _fetch_all(fetch: Callable[[Reference], T], references: list[Reference]) -> list[T]:
+    if len(references) == 1:
+        return [fetch(references[0])]
+    threads = ThreadPoolExecutor(len(references), 'arpeggio-values')
+    try:
+        return list(threads.map(fetch, references))
+    finally:
+        threads.shutdown(wait=False)  # A time limit does not wait for the store.
 
 
 def _decoded(content: bytes) -> Any:

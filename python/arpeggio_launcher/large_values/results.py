@@ -23,7 +23,7 @@ from ..connections.refused_writes import refused_writes
 from ..context_state import edit_state, read_state
 from ..step_ids import is_step_id
 from .binary import encode_result, is_list
-from .memory_files import MAX_BYTES, OUTPUT, open_file, write_values
+from .memory_files import MAX_BYTES, OUTPUT, new_values, open_file
 from .preview import preview_of
 from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, run_of, with_retries
 from .volume import Volume
@@ -211,7 +211,9 @@ def _hand_over(request: Context, upload: Upload, content: bytes) -> bool:
     file = open_file(request, OUTPUT) if is_plain and len(content) <= MAX_BYTES else None
     if file:
         with file, contextlib.suppress(OSError):
-            write_values(file, [(json.dumps(upload), content)])
+            key = json.dumps(upload)
+            with new_values(file, {key: len(content)}) as buffers:
+                buffers[key][:] = content
             edit_state(request).is_handed_over = True
             return True
     return False

@@ -6,7 +6,7 @@ against its digest.
 
 from __future__ import annotations
 
-import hashlib
+import io
 import re
 from typing import TYPE_CHECKING, Any, Callable, List, Optional, cast
 
@@ -31,18 +31,24 @@ class ValueUnavailable(Exception):
 
 class Sources:
     def __init__(self, store: ValueStore | None, read_results: ReadResults, run: str, is_ahead: bool = False) -> None:
-        """`is_ahead`: the task has not started. Each object is then tried once, and the caller checks it."""
+        """`is_ahead`: the task has not started. Each request is then tried only once."""
         # By URL, the objects that the main process has fetched and checked. Each serves once: a task may change it.
         self.fetched: dict[str, Any] = {}
-        self._is_ahead = is_ahead
+        self._pauses_seconds = () if is_ahead else PAUSES_SECONDS
         self._store = store
         self._read_results = read_results
         self._run = run
 
     def stored(self, reference: dict[str, Any]) -> bytes:
+        if reference[shared.VALUE_URL_KEY] in self.fetched:
+            return cast(bytes, self.fetched.pop(reference[shared.VALUE_URL_KEY]))
+        # A BytesIO returns its buffer without a copy. The size comes from a message, which any client can write.
+        content = io.BytesIO(bytes(min(reference['bytes'], shared.MAX_VALUE_BYTES)))
+        self.read_into(reference, content.getbuffer())
+        return content.getvalue()
+
+    def read_into(self, reference: dict[str, Any], buffer: memoryview) -> None:
         store, run, url = self._store, self._run, reference[shared.VALUE_URL_KEY]
-        if url in self.fetched:
-            return cast(bytes, self.fetched.pop(url))
         digest, what = url[-64:], f'an argument of {reference["bytes"]} bytes is in {url}'
         if store is None:
             raise ValueUnavailable(f"{what}, but this worker's connection Secret has no value store (the values key)")
@@ -51,17 +57,13 @@ class Sources:
             run = folder
         if url != store.url_of(f'{run}/{digest}') or not is_run(run) or not re.fullmatch('[0-9a-f]{64}', digest):
             raise ValueUnavailable(f'{what}, but this worker can read values only from {store.url_of(run)}')
-        if self._is_ahead:
-            return store.get(f'{run}/{digest}')
 
-        def read() -> bytes:
-            content = store.get(f'{run}/{digest}')
-            if hashlib.sha256(content).hexdigest() != digest:
+        def read() -> None:
+            if store.read_and_hash(f'{run}/{digest}', buffer) != digest:
                 raise StoreRefused('it was changed there')
-            return content
 
         try:
-            return with_retries(PAUSES_SECONDS, read)
+            with_retries(self._pauses_seconds, read)
         except STORE_ERRORS as error:
             # The operator finds the URL of a missing cached value by the words "is in <url>, and".
             raise ValueUnavailable(f'{what}, and cannot be read: {error}') from None
@@ -74,7 +76,7 @@ class Sources:
             return texts
 
         try:
-            return with_retries(() if self._is_ahead else PAUSES_SECONDS, read)
+            return with_retries(self._pauses_seconds, read)
         except STORE_ERRORS as error:
             raise ValueUnavailable(f'{shared.UNREAD_RESULTS}: {error}') from None
 

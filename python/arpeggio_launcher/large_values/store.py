@@ -5,6 +5,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import re
 import time
 from abc import ABC, abstractmethod
@@ -39,8 +40,13 @@ class ValueStore(ABC):
     def url_of(self, name: str) -> str:
         return f'{self._address.scheme}://{self._root}/{name}'
 
+    def read_and_hash(self, name: str, buffer: memoryview) -> str:
+        """Returns the SHA-256 of `buffer`, which has the size that the value should have."""
+        self._read_into(name, buffer)
+        return hashlib.sha256(buffer).hexdigest()
+
     @abstractmethod
-    def get(self, name: str) -> bytes: ...
+    def _read_into(self, name: str, buffer: memoryview) -> None: ...
 
     @abstractmethod
     def put(self, name: str, content: bytes) -> None: ...

@@ -28,13 +28,13 @@ class Volume(ValueStore):
         super().__init__(address)
         self._mount_path = mount_path
 
-    def get(self, name: str) -> bytes:
+    def _read_into(self, name: str, buffer: memoryview) -> None:
         try:
             os.stat(self._mount_path)
             if not os.path.exists(self._path_of(name)):
                 raise StoreRefused(f'it {shared.GONE_VALUE}')
             with open(self._path_of(name), 'rb') as file:
-                return file.read()
+                file.readinto(buffer)
         except OSError as error:
             raise self._failure_of(error) from None
 

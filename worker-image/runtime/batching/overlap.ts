@@ -116,8 +116,11 @@ async function fetchAfter(
   const response = before?.kind === 'Unavailable' ? before : await fetch();
   if (response.kind !== 'Stored' || !isBinaryValue(response.content as Uint8Array)) return response;
   try {
-    const value = decodeBinaryValue(response.content as Uint8Array);
+    const content = response.content as Uint8Array<ArrayBuffer>;
+    const value = decodeBinaryValue(content);
     const tensors = value.tensors.map((tensor) => ({ ...tensor, data: new Uint8Array(tensor.data) }));
+    // Frees the object now. V8 would otherwise collect the whole heap to find it.
+    if (content.length === content.buffer.byteLength) content.buffer.transfer(0);
     return { kind: 'Stored', content: { ...value, tensors } };
   } catch {
     return response;
