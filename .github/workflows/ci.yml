@@ -62,8 +62,4 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
-      - run: >-
-          sudo env "PATH=$PATH" ARPEGGIO_TEST_PRERELEASES=1 npm test --
-          test/integration/celery-pools/{patched-attributes,task-layers,celery-endings,celery-in-flight}.test.ts
-          test/integration/celery-compatibility/native-canvases.test.ts
-          test/integration/rabbitmq/rabbitmq-celery-pods.test.ts
+      - run: sudo env "PATH=$PATH" ARPEGGIO_CHROMIUM=/usr/bin/google-chrome ARPEGGIO_TEST_PRERELEASES=1 .ci/run

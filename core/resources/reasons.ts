@@ -364,6 +364,7 @@ export const settingsSafeReasons = {
   RoutesDiffer: 'The app routes a task to a queue, but the routes of the TaskQueues, which Workflows follow, do not.',
   SilentAtZero:
     "The operator cannot read the app's remote control commands, so the pool answers no ping while it has no pod.",
+  SpeedupsSkipped: "The image's Celery, kombu or redis-py lacks a name that Arpeggio uses only to run tasks faster.",
   CallsRunAlone:
     'A BatchTask gets no batches, because its class has its own __call__ without batch_through_call, or its own on_failure or after_return without batch_cleans_up.',
   TimeLimitsIgnored:

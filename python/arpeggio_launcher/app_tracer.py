@@ -29,7 +29,7 @@ def has_own_tracer(app: Celery) -> bool:
     """Whether `build_tracer` never calls Celery's function, which begins with a call of `task_has_custom`."""
     if getattr(trace.build_tracer, '__module__', None) == trace.__name__:
         return False
-    undo = replace_all([change('celery.app.trace:task_has_custom', lambda _: _stop_probe)])
+    undo = replace_all([change('celery.app.trace:task_has_custom(task, attr)', lambda _: _stop_probe)])
     try:
         with contextlib.suppress(_ReachedCelery, Exception):  # In doubt, it only wraps Celery's function.
             probe = type('Probe', (Task,), {'name': 'arpeggio.probe', 'run': lambda _: None})()

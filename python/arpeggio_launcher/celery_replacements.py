@@ -3,7 +3,7 @@
 `task_layers.py` numbers those steps, and has the layers around the task's own code. Each attribute is named once, with
 its reason above it, its parameters, and its wrappers from the outside in. Naming one twice is an error. The attributes
 that only one broker or the pool `asyncio` needs are in `on_redis/replacements.py`, `on_rabbitmq/replacements.py` and
-`coroutines/blocking_calls.py`.
+`coroutines/blocking_calls.py`. `private_names.py` declares the private names that are used without a patch.
 
 If a release lacks an attribute, the worker does not start, and its pool reports `CeleryUnsupported`. Other parameters
 make it report `SignaturesDiffer`. So prefer what Celery offers: signals (`run_worker.py`), a bootstep
@@ -32,6 +32,7 @@ from celery.worker import control, strategy
 from redis import VERSION as REDIS_VERSION
 from redis.connection import Connection
 
+from . import private_names
 from .app_tracer import AROUND_TRACER_OF_APP, build_as_app_does, wrap_once
 from .attempts.stopping import OwnRevocations
 from .batching.calls import defer_postrun, skip_repeated_prerun
@@ -40,7 +41,6 @@ from .connections.changing_servers import ChangingServers
 from .connections.forked_pools import replace_inherited_locks
 from .connections.script_calls import run_on_busy_connection
 from .connections.sentinel_failover import SentinelFailover
-from .consuming.direct_dispatch import write_without_polling
 from .consuming.fixed_concurrency import refuse_resizing
 from .consuming.message_origin import record_origin
 from .consuming.refused_consumer import reconnect_if_refused
@@ -64,7 +64,7 @@ from .large_values.streamed_lists import replace_with_streams
 from .on_redis.intake import RedisIntake
 from .on_redis.replacements import replacements_for_redis
 from .raised_errors import describe_for_main_process
-from .replacing import Replacement, Wrapper, change, rely_on, wrap
+from .replacing import Replacement, Wrapper, change, wrap
 from .request_placeholders import around_tasks
 from .request_placeholders.added_members import add_to_own_chord
 from .request_placeholders.own_ends import hold_own_end
@@ -118,6 +118,12 @@ class Replacements:
         if self._parts.pod.pool_type == 'prefork':
             yield from self._prefork()
 
+    def used_names(self) -> Iterator[private_names.Names]:
+        yield from (private_names.EVERY_PROGRAM, private_names.WORKER)
+        yield private_names.ON_RABBITMQ if self._rabbit else private_names.ON_REDIS
+        if self._parts.pod.pool_type == 'prefork':
+            yield private_names.PREFORK
+
     def _if_named(self, wrapper: Wrapper) -> Wrapper | None:
         """For a worker whose command has given it another name than `celery@POD`."""
         pod = self._parts.pod
@@ -145,18 +151,6 @@ class Replacements:
             'celery.utils.dispatch:Signal._connect_signal(self, receiver, sender, weak, dispatch_uid)',
             partial(connect_and_await, lambda: parts.pod.pool_type),
         )
-        for name in (
-            'active_requests',
-            'reserved_requests',
-            'revoked',
-            'total_count',
-            'should_stop',
-            'should_terminate',
-            'task_ready',
-        ):
-            yield rely_on(f'celery.worker.state:{name}')
-        for name in ('_context', '_payload', '_announce_revoked', '_announce_cancelled'):
-            yield rely_on(f'celery.worker.request:Request.{name}')
 
     def _receiving(self) -> Iterator[Replacement]:
         parts, rabbit = self._parts, self._rabbit
@@ -194,17 +188,17 @@ class Replacements:
                 remember_if_kept,
             )
         # Decides whether a task may start now.
-        is_prefork = parts.pod.pool_type == 'prefork'
+        overlaps = parts.pod.pool_type == 'prefork' and private_names.allows_speedup(private_names.OVERLAPPING_BATCHES)
         yield wrap(
             'celery.worker.worker:WorkController._process_task(self, req)',
-            is_prefork and parts.overlap.watch_batch,
+            overlaps and parts.overlap.watch_batch,
             parts.admission.admit,
         )
         # Lets the call of a batch wait without a slot, and prepares a request that waits for one.
         yield wrap(
             'celery.worker.worker:WorkController._process_task_sem(self, req)',
             parts.admission.admit_to_batch,
-            is_prefork and parts.overlap.notice_next,
+            overlaps and parts.overlap.notice_next,
         )
         # Ends a task whose error escapes the tracer.
         yield wrap(
@@ -235,8 +229,6 @@ class Replacements:
         # These two keep a call of a batch to one of each signal, around all its runs.
         yield wrap('celery.app.trace:send_prerun(sender)', skip_repeated_prerun)
         yield wrap('celery.app.trace:send_postrun(sender)', defer_postrun)
-        yield rely_on('celery.app.trace:task_has_custom')
-        yield rely_on('celery.app.trace:trace_ok_t')
 
     def _calls_of_tasks(self) -> Iterator[Replacement]:
         parts, steps = self._parts, self._parts.canvas_steps
@@ -309,25 +301,21 @@ class Replacements:
     def _ending(self) -> Iterator[Replacement]:
         steps, primary_calls, rabbit = self._parts.canvas_steps, self._parts.primary_calls, self._rabbit
         hooks = self._parts.final_hooks
-        # Tells the main process the name and message of an exception, which pickling may lose.
-        yield wrap('celery.app.trace:TraceInfo.handle_error_state(self, task, req)', describe_for_main_process)
-        # Stores them with the retry of a step.
+        # Tells the main process the name and message of an exception, which pickling may lose, and stores them with the
+        # retry of a step. This and the next share the end of a `unique` task that has raised. Like the other wrappers
+        # of `hooks`, they let the main process see that only the task's hooks remain.
         yield wrap(
-            'celery.backends.base:Backend.mark_as_retry(self, task_id, exc, traceback, request)',
-            base_classes.record_base_classes,
-        )
-        # These two share the end of a `unique` task that has raised.
-        yield wrap(
-            'celery.app.trace:TraceInfo.handle_failure(self, task, req, store_errors, call_errbacks)',
+            'celery.app.trace:TraceInfo.handle_error_state(self, task, req)',
+            describe_for_main_process,
+            base_classes.record_for_retry,
             primary_calls.report_raised,
+            hooks.note_handover,
         )
         yield wrap(
             'celery.app.trace:TraceInfo.handle_ignore(self, task, req)',
             primary_calls.report_ignored,
             hooks.note_handover,
         )
-        # Like the other wrappers of `hooks`, lets the main process see that only the task's hooks remain.
-        yield wrap('celery.app.trace:TraceInfo.handle_retry(self, task, req, store_errors)', hooks.note_handover)
         # These two claim the end of a step, and store it also if the task ignores results.
         yield wrap(
             'celery.backends.base:Backend.mark_as_done(self, task_id, result, request, store_result, state)',
@@ -381,6 +369,7 @@ class Replacements:
             ignored_results.skip_plain_task if parts.pod.options.get('resultsWithoutBackend') == 'Discard' else None,
             STORE_IN_THREAD,
             DROP_IF_LATE,
+            base_classes.record_facts,
             large.store_by_reference if large else None,
             client_ids.store_twice,
             if_shared(refused_results.repeat_if_refused),
@@ -558,8 +547,6 @@ class Replacements:
         )
         yield wrap('celery.concurrency.asynpool:AsynPool._on_hard_timeout(self, job)', waits.on_hard_timeout)
         yield wrap('billiard.pool:TimeoutHandler.handle_timeouts(self)', waits.handle_timeouts)
-        # Writes a job to an idle process at once.
-        yield wrap('celery.concurrency.asynpool:AsynPool._create_write_handlers(self, hub)', write_without_polling)
         # Keeps running tasks when the connection breaks.
         yield wrap('celery.concurrency.asynpool:AsynPool.flush(self)', keep_running_jobs)
         # Lets the worker reconnect while a process exits.

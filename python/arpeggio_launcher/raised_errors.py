@@ -7,7 +7,7 @@ Celery replaces an exception that cannot be pickled with a base class or a wrapp
 from __future__ import annotations
 
 import sys
-from typing import Any, Callable
+from typing import Any, Callable, TypeVar
 
 from billiard.einfo import ExceptionInfo
 from celery.app.trace import TraceInfo
@@ -18,6 +18,7 @@ from .shared_with_operator import MAX_ERROR_CHARACTERS
 
 # The operator reads the `repr` of their exceptions.
 KNOWN_PACKAGES = ('arpeggio', 'arpeggio_launcher', 'billiard', 'celery', 'kombu')
+E = TypeVar('E', bound=BaseException)
 
 
 def brief(error: object) -> str:
@@ -55,6 +56,12 @@ def original_of(exc: BaseException) -> BaseException:
         return exc
     is_replacement = isinstance(raised, type(exc)) and (raised.args == exc.args or type(raised) is not type(exc))
     return raised if is_replacement or isinstance(exc, UnpickleableExceptionWrapper) else exc
+
+
+def with_facts(error: E, **fields: str) -> E:
+    """Adds fields on which the engine decides, as `factFields` of `core/celery/results/exception.ts` names them."""
+    vars(error)['arpeggio_facts'] = fields
+    return error
 
 
 def add_description(info: ExceptionInfo, error: BaseException | None) -> ExceptionInfo:

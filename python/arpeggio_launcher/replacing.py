@@ -48,10 +48,6 @@ def change(declaration: str, make: Make) -> Replacement:
     return Replacement(declaration, make)
 
 
-def rely_on(target: str) -> Replacement:
-    return Replacement(target, None)
-
-
 def wrapping(*wrappers: Wrapper) -> Make:
     def make(original: Callable[..., Any]) -> Callable[..., Any]:
         call = nest(wrappers, original)
@@ -74,7 +70,7 @@ def nest(wrappers: Sequence[Wrapper], call: Callable[..., Any]) -> Callable[...,
 
 
 def value_of(target: str) -> object:
-    return getattr(*_resolve_target(target))
+    return getattr(*_resolve_target(target)) if ':' in target else import_module(target)
 
 
 def missing_targets(replacements: Iterable[Replacement]) -> list[str]:

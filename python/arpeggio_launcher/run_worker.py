@@ -43,14 +43,12 @@ from .on_rabbitmq.expiring_tasks import warn_of_expiring_tasks
 from .on_redis.intake import RedisIntake
 from .pod import Pod
 from .pod_status import log
-from .replacing import missing_targets, replace_all
 from .settings.named_settings import log_notices, notices_of
 from .settings.pool_type import follow_real_type
 from .settings.unsafe_settings import concerns_of
-from .signature_check import check_signatures
+from .signature_check import check_and_patch
 from .spawned_processes import pass_on_launcher
 from .startup.devices import share_devices
-from .startup.image_check import refuse_release
 from .startup.native_threads import start_new_thread
 from .task_layers import TaskLayers
 from .unique.awaiting_calls import drop_headers
@@ -92,12 +90,8 @@ def worker_in_pod(pod: Pod, guard: HangGuard, gpu_monitor: Lines | None, app_pat
     parts = WorkerParts(pod, servers, in_flight, guard)
     try:
         layers = TaskLayers(parts.arguments, parts)
-        replacements = list(Replacements(parts, layers))
-        missing = missing_targets(replacements)
-        if missing:
-            refuse_release(f'has no {", ".join(missing)}, which Arpeggio needs')
-        check_signatures(replacements)
-        replace_all(replacements)
+        replacements = Replacements(parts, layers)
+        check_and_patch(replacements, *replacements.used_names())
         parts.startup.await_cuda()
         parts.logs.begin()
         _connect_signals(parts, layers)

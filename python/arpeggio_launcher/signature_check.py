@@ -1,6 +1,7 @@
-"""Finds patched functions whose parameters differ from those that their patches declare.
+"""Checks at the start that the image's libraries are built as the launcher expects, and then patches them.
 
-The patch may still work, so the worker starts, and its pool reports `SignaturesDiffer`.
+If a name is missing, the program does not start, and its pool reports `CeleryUnsupported`. A patched function with
+other parameters may still work, so the pool only reports `SignaturesDiffer`.
 """
 
 from __future__ import annotations
@@ -9,10 +10,21 @@ import inspect
 from typing import Iterable
 
 from .pod_status import log
-from .replacing import Replacement, value_of
+from .private_names import Names, missing_names
+from .replacing import Replacement, missing_targets, replace_all, value_of
+from .startup.image_check import refuse_release
 
 # The targets that `check_signatures` has found in this process.
 differing: list[str] = []
+
+
+def check_and_patch(declared: Iterable[Replacement], *names: Names, user: str = 'Arpeggio') -> None:
+    replacements = list(declared)
+    missing = missing_targets(replacements) + missing_names(*names)
+    if missing:
+        refuse_release(f'has no {", ".join(missing)}, which {user} needs')
+    check_signatures(replacements)
+    replace_all(replacements)
 
 
 def check_signatures(replacements: Iterable[Replacement]) -> None:

@@ -17,8 +17,7 @@ from arpeggio_launcher.consuming.attempt import Attempt
 from arpeggio_launcher.ending import Ending
 from arpeggio_launcher.endings.requeues import Requeues
 from arpeggio_launcher.large_values.results import LargeResults
-from arpeggio_launcher.large_values.store import StoreRefused, ValueStore
-from arpeggio_launcher.shared_with_operator import GONE_VALUE
+from arpeggio_launcher.large_values.store import ValueMissing, ValueStore
 from arpeggio_launcher.step_ids import record_id_of
 
 from . import link
@@ -83,7 +82,7 @@ class LocalValues(ValueStore):
     def _read_into(self, name: str, buffer: memoryview) -> None:
         text: str | None = link.request('getValue', name=name)
         if text is None:
-            raise StoreRefused(f'it {GONE_VALUE}')
+            raise ValueMissing()
         buffer[:] = base64.b64decode(text)
 
     def put(self, name: str, content: bytes) -> None:

@@ -24,7 +24,7 @@ from arpeggio_launcher.request_placeholders.around_tasks import (
 )
 from arpeggio_launcher.request_placeholders.own_ends import hold_own_end
 from arpeggio_launcher.request_placeholders.replacement import replace_and_mark
-from arpeggio_launcher.results.base_classes import add_base_classes, record_base_classes
+from arpeggio_launcher.results.base_classes import add_base_classes, record_base_classes, record_facts, record_for_retry
 from arpeggio_launcher.results.ignored_results import store_other_end, store_progress, store_success
 
 TASK = 'celery.app.task:Task'
@@ -43,10 +43,9 @@ def replacements_for_runner(large: LargeResults) -> Iterator[Replacement]:
     yield wrap(f'{TASK}.update_state', drop_if_late, hold_own_end, store_progress)
     yield wrap(f'{ANY_BACKEND}.mark_as_done', drop_if_late, store_success)
     yield wrap(f'{ANY_BACKEND}.mark_as_failure', drop_if_late, record_base_classes, store_other_end)
-    yield wrap(f'{ANY_BACKEND}.mark_as_retry', record_base_classes)
-    yield wrap('celery.app.trace:TraceInfo.handle_error_state', describe_for_main_process)
+    yield wrap('celery.app.trace:TraceInfo.handle_error_state', describe_for_main_process, record_for_retry)
     yield wrap(f'{ANY_BACKEND}.mark_as_revoked', drop_if_late, store_other_end)
     yield wrap(f'{ANY_BACKEND}._call_task_errbacks', call_with_own_exception)
-    yield wrap(f'{BACKEND}.store_result', drop_if_late, large.store_by_reference)
+    yield wrap(f'{BACKEND}.store_result', drop_if_late, record_facts, large.store_by_reference)
     yield wrap(f'{BACKEND}._get_result_meta', report_beside_result, add_base_classes, mark_reference)
     yield from replacements_for_asyncio()

@@ -39,8 +39,11 @@ class PackedModules:
         path = self.path_of(name)
         return ModuleSpec(name, self, is_package=path.endswith('/__init__.py')) if path else None  # type: ignore[arg-type]
 
+    def text_of(self, path: str) -> str:
+        return zlib.decompress(self.sources[path]).decode()
+
     def get_source(self, name: str) -> str:
-        return zlib.decompress(self.sources[self.path_of(name) or '']).decode()
+        return self.text_of(self.path_of(name) or '')
 
     def create_module(self, _spec: ModuleSpec) -> None:
         return None

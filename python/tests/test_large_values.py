@@ -56,11 +56,12 @@ def test_a_task_cannot_read_a_stored_large_value_from_outside_its_own_workflow_r
 
 def test_reading_a_stored_large_value_fails_if_the_value_was_changed_or_deleted(volume):
     volume.put(NAME, b'{}')
-    with pytest.raises(ValueUnavailable, match='it was changed there'):
+    with pytest.raises(ValueUnavailable, match='it was changed there') as changed:
         resolve(volume, reference(), 'run-1')
     volume.delete_run('run-1')
-    with pytest.raises(ValueUnavailable, match='is not there any more'):
+    with pytest.raises(ValueUnavailable, match='is not there any more') as gone:
         resolve(volume, reference(), 'run-1')
+    assert changed.value.arpeggio_facts == gone.value.arpeggio_facts == {'exc_missing_value': volume.url_of(NAME)}
 
 
 @pytest.mark.parametrize(('error', 'waited'), [(OSError, [1, 2, 3, 4]), (StoreRefused, [1, 2])])

@@ -2,7 +2,7 @@ import string
 
 import pytest
 
-from arpeggio_launcher.replacing import Deferred, change, missing_targets, rely_on, replace_all, wrap, wrapping
+from arpeggio_launcher.replacing import Deferred, change, missing_targets, replace_all, wrap, wrapping
 
 
 class Wrapped:
@@ -33,10 +33,9 @@ def test_a_patch_applies_a_deferred_wrapper_outermost_and_skips_wrappers_that_ar
     assert string.capwords('you') == '(You!)'
 
 
-def test_the_patch_helper_change_derives_a_new_value_from_the_old_and_the_helper_rely_on_changes_nothing():
+def test_the_patch_helper_change_derives_a_new_value_from_the_old():
     target = f'{__name__}:Changed.prefix'
     replace_all([change(target, lambda own: 'ml:' + own)])
-    replace_all([rely_on(target)])
     assert Changed.prefix == 'ml:meta-'
 
 
@@ -49,7 +48,7 @@ def test_patching_the_same_attribute_twice_raises_before_anything_is_patched():
 
 def test_the_check_of_patch_targets_lists_every_missing_module_class_and_attribute():
     targets = ['json:loads', 'json:gone', 'json:Gone.decode', 'json:JSONDecoder.gone', 'json.gone:loads']
-    assert missing_targets([rely_on(target) for target in targets]) == [
+    assert missing_targets([wrap(target) for target in targets]) == [
         'json.gone',
         'json.Gone.decode',
         'json.JSONDecoder.gone',

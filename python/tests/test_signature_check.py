@@ -41,7 +41,11 @@ def test_every_patch_in_the_worker_launcher_declares_the_parameters_of_the_funct
     assert [each for each in declarations if '(' not in each or '{' in each] == []
 
 
+def test_the_number_of_patched_names_does_not_grow_unnoticed():
+    names = {each.target for each in declared_patches(with_beat=True)}
+    assert len(names) == 166, 'Any release may break a patch. Prefer a signal or an existing one, or change this.'
+
+
 def test_the_patches_of_a_worker_target_each_function_only_once():
     counts = Counter(each.target for each in declared_patches(with_beat=False))
-    assert len(counts) > 100
     assert [target for target, count in counts.items() if count > 1] == []

@@ -332,7 +332,7 @@ export function buildLauncherValues(): string {
   );
   const head = '"""Made by npm run generate from scripts/generated/launcher-values.ts; do not edit."""';
   const lua = `# The scripts in .lua files (scripts/generated/lua-scripts.ts)\n${luaOfLauncher()}`;
-  return `${[head, ...texts, lua].join('\n\n')}\n`;
+  return `${[head, 'from .lua_files import LuaFiles', ...texts, lua].join('\n\n')}\n`;
 }
 
 export function toPythonLiteral(value: unknown, indent = ''): string {

@@ -313,6 +313,8 @@ const constants: Readonly<Record<string, number | string>> = {
   WHOLE_BYTES,
 };
 
+const constantPattern = /\b[A-Z_]{4,}\b/g;
+
 /** A line of an assembled script, and the file and line that it comes from. */
 export interface LuaLine {
   readonly path: string;
@@ -337,7 +339,7 @@ function isCode(line: string): boolean {
 }
 
 function codeOf(line: string): string {
-  return line.trim().replaceAll(/\b[A-Z_]{4,}\b/g, (name) => String(constants[name] ?? name));
+  return line.trim().replaceAll(constantPattern, (name) => String(constants[name] ?? name));
 }
 
 /** The files that a file includes directly. */
@@ -422,12 +424,23 @@ export function buildLuaScripts(): string {
   ].join('\n');
 }
 
-/** The Python code that defines the scripts of the launcher. */
+/** The Python code with which the launcher assembles its scripts from the files that are packed with it. */
 export function luaOfLauncher(): string {
-  return defineScripts({ ...shared, ...ofLauncher }, python);
+  const scripts = Object.entries({ ...shared, ...ofLauncher });
+  const textOf = (path: string): string =>
+    [...linesOf(path).filter(isCode), ...includesOf(path).map(textOf)].join('\n');
+  const used = new Set(scripts.flatMap(([, path]) => textOf(path).match(constantPattern) ?? []));
+  const values = Object.entries(constants).filter(([name]) => used.has(name));
+  return [
+    '_lua = LuaFiles({',
+    ...values.map(([name, value]) => `    "${name}": ${JSON.stringify(String(value))},`),
+    '})',
+    ...scripts.map(([name, path]) => python.defineScript(name, [`_lua.script("${path}")`], path)),
+    'del _lua',
+  ].join('\n');
 }
 
-/** The Python code that defines the scripts of `arpeggio_celery`. */
+/** The Python code that defines the scripts of `arpeggio_celery`. It has their text, because pip builds it without Node. */
 export function luaOfPackage(): string {
   return defineScripts({ ...ofClients, ...ofPackage }, python);
 }

@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { zipSync, type ZippableFile } from 'fflate';
+import { launcherLuaFiles } from '#core/celery/launcher-lua-files.ts';
 import { ROOT } from '../command.ts';
 import { nodeFor, type NodePlatform } from './node-binary.ts';
 import type { ReleaseFile } from './release.ts';
@@ -103,6 +104,7 @@ function pythonVersionOf(version: string): string {
 async function bundledFor(platform: NodePlatform, npmFolder: string) {
   const node = await nodeFor(platform);
   const scripts = readdirSync(join(npmFolder, 'cli')).filter((file) => /\.(mjs|wasm)$|^swc\.cjs$/.test(file));
+  const lua = launcherLuaFiles((path) => readFileSync(join(ROOT, path), 'utf8'));
   const npmFiles = ['package.json', ...scripts.toSorted().map((file) => `cli/${file}`)];
   return {
     files: [
@@ -110,6 +112,10 @@ async function bundledFor(platform: NodePlatform, npmFolder: string) {
       ...npmFiles.map((path) => fileFromDisk(join(npmFolder, path), path)),
       // The pytest fixture imports these into the process of pytest. They are not installed as top-level packages.
       ...['arpeggio_launcher', 'arpeggio_local'].flatMap((each) => inFolder(`python/${each}`, pythonIn(each))),
+      ...Object.entries(lua).map(([path, text]) => ({
+        path: `python/${path}`,
+        bytes: Buffer.from(text),
+      })),
     ],
     licenses: [fileFromDisk(node.license, 'node.txt'), fileFromDisk(join(npmFolder, 'licenses.txt'), 'packages.txt')],
   };

@@ -2,6 +2,7 @@
 // the user's Python.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { launcherLuaFiles } from '#core/celery/launcher-lua-files.ts';
 
 /** The text of each file, keyed by its path relative to a folder on PYTHONPATH. */
 export type LocalSources = Readonly<Record<string, string>>;
@@ -20,7 +21,11 @@ export function localSources(): LocalSources {
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' }).map((path) => folder + path),
   );
   const modules = paths.filter((path) => path.endsWith('.py')).toSorted();
-  return Object.fromEntries(
-    modules.map((path) => [path.replace(commandsFolder, ''), readFileSync(join(root, path), 'utf8')]),
+  const sources = modules.map(
+    (path) => [path.replace(commandsFolder, ''), readFileSync(join(root, path), 'utf8')] as const,
   );
+  return {
+    ...Object.fromEntries(sources),
+    ...launcherLuaFiles((path) => readFileSync(join(root, '..', path), 'utf8')),
+  };
 }

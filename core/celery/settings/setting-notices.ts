@@ -23,6 +23,9 @@ const messages = {
     "on_failure or after_return, which expects one call: if that __call__ only sets up a context, as Flask's does, " +
     'set batch_through_call=True on the task; if a failed run leaves nothing for those hooks to roll back, set ' +
     'batch_cleans_up=True',
+  SpeedupsSkipped: (names) =>
+    `the image has no ${names.join(', ')}, so its workers run correctly but without a speedup that needs it: ` +
+    'upgrade Arpeggio, or install an earlier release of that package',
   PoolTypeDiffers: (types) =>
     `the app's worker_pool overrides spec.celery.pool, as in Celery, so the workers run ${types.join(', ')}: ` +
     'set spec.celery.pool to that value, or remove worker_pool from the app',

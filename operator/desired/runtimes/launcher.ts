@@ -39,7 +39,7 @@ const PART_CHARACTERS = 100_000;
 export function packLauncher(sources: PythonSources): Launcher {
   const modules = Object.entries(sources)
     .filter(([path]) => !path.startsWith('pod_commands/'))
-    .map(([path, source]) => [path, withoutComments(source)] as const);
+    .map(([path, source]) => [path, path.endsWith('.py') ? withoutComments(source) : source] as const);
   const packed = deflateSync(JSON.stringify(Object.fromEntries(modules)), { level: 9 }).toString('base64');
   const parts = Array.from({ length: Math.ceil(packed.length / PART_CHARACTERS) }, (_, at) =>
     packed.slice(at * PART_CHARACTERS, (at + 1) * PART_CHARACTERS),

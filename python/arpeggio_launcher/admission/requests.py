@@ -33,7 +33,7 @@ from ..dead_letters.writer import encode_dead_letter, keep_dead_letter, message_
 from ..ending import Ending
 from ..endings.request_hook import RequestHook
 from ..pod_status import log
-from ..raised_errors import brief
+from ..raised_errors import brief, with_facts
 from ..suspects.causes import lost_workers_in, read_cause
 from ..suspects.isolation import Isolation
 from ..suspects.losses import PoisonMessage, deaths_in, why_not_run
@@ -211,6 +211,8 @@ class Admission:
             self.primary_calls.report_end(request, ending)
         else:  # Its Workflow decides what follows, which says nothing about an equal call.
             self.primary_calls.report_dropped(request.request_dict)
+        if not isinstance(error, PoisonMessage):
+            with_facts(error, exc_forbidden_by='onLost')
         backend.mark_as_failure(request.id, error, request=request._context, store_result=request.store_errors)
         request.acknowledge()
         state.task_ready(request)

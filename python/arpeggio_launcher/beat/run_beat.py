@@ -23,10 +23,10 @@ from ..connections.servers import Servers
 from ..connections.silent_redis import check_results, pool_of_backend, pool_of_channel
 from ..pod import Pod
 from ..pod_status import clear_online_mark, log, refuse
-from ..replacing import Replacement, missing_targets, rely_on, replace_all, wrap
+from ..private_names import BEAT, EVERY_PROGRAM
+from ..replacing import Replacement, wrap
 from ..settings.app_settings import AppSettings
-from ..signature_check import check_signatures
-from ..startup.image_check import refuse_release
+from ..signature_check import check_and_patch
 from .capture import Capture
 from .guarded_scheduler import WRAPPED, GuardedScheduler
 from .publisher import Publisher
@@ -62,12 +62,7 @@ def _beat_in_pod(pod: Pod, app_name: str) -> Iterator[_Beat]:
     disable_strict_check_for_ca_file(pod)
     wait_for_right_certificates(pod)
     beat = _Beat(pod, app_name)
-    replacements = list(beat.replacements())
-    missing = missing_targets(replacements)
-    if missing:
-        refuse_release(f'has no {", ".join(missing)}, which Arpeggio needs')
-    check_signatures(replacements)
-    replace_all(replacements)
+    check_and_patch(beat.replacements(), EVERY_PROGRAM, BEAT, {'celery.beat:Scheduler': ' '.join(WRAPPED)})
     try:
         with tempfile.TemporaryDirectory() as folder:
             beat.state_file = os.path.join(folder, STATE_FILE)
@@ -115,10 +110,6 @@ class _Beat:
         yield wrap('celery.backends.redis:RedisBackend._get_pool(self)', pool_of_backend)
         yield wrap('celery.backends.redis:SentinelBackend._get_pool(self)', pool_of_backend)
         yield wrap('celery.backends.redis:ResultConsumer.drain_events(self, timeout)', check_results)
-        for name in WRAPPED:
-            yield rely_on(f'celery.beat:Scheduler.{name}')
-        for name in ('_put', '_put_fanout', '_q_for_pri', '_get_message_priority'):
-            yield rely_on(f'kombu.transport.redis:Channel.{name}')
 
     def end(self) -> None:
         if self._sender:

@@ -19,6 +19,7 @@ from redis.sentinel import SentinelConnectionPool
 from arpeggio_celery.watched_socket import WatchedSocket
 
 from .. import replacing
+from ..private_names import SCRIPT_CALLS, allows_speedup
 from .redis_errors import REDIS_ERRORS
 
 try:
@@ -29,7 +30,7 @@ except ImportError:
     _records_metrics = bool  # Returns False: older releases of redis-py have no metrics.
 
 # The connections of redis-py 3 have no `retry`, and a release after 8 may do more for a command.
-POOLS = (ConnectionPool, SentinelConnectionPool) if (4,) <= VERSION < (9,) else ()
+POOLS = (ConnectionPool, SentinelConnectionPool) if (4,) <= VERSION < (9,) and allows_speedup(SCRIPT_CALLS) else ()
 # A connection that has been idle for longer gets the pool's checks, among them those for a server that has gone silent.
 MAX_IDLE_SECONDS = 1
 

@@ -27,10 +27,8 @@ from celery.exceptions import TimeLimitExceeded
 from greenlet import getcurrent, greenlet
 
 from ..pod_status import log
-from ..replacing import missing_targets, replace_all
 from ..shared_with_operator import STOP_WAIT_SECONDS
-from ..signature_check import check_signatures
-from ..startup.image_check import refuse_release
+from ..signature_check import check_and_patch
 from .blocking_calls import replacements_for_blocking_calls
 from .call import CoroutineCall
 from .current_loop import adopt_current_loop
@@ -183,12 +181,7 @@ class TaskPool(BasePool):
         signals.worker_process_init.send(sender=None)
         self._context_of_app = contextvars.copy_context()
         # Only now, so that these wrappers are called before those of the app and of `arpeggio_celery`.
-        replacements = list(replacements_for_blocking_calls())
-        missing = missing_targets(replacements)
-        if missing:
-            refuse_release(f'has no {", ".join(missing)}, which the pool asyncio needs')
-        check_signatures(replacements)
-        replace_all(replacements)
+        check_and_patch(replacements_for_blocking_calls(), user='the pool asyncio')
         keep_stacks_by_owner(self.app.tasks.values())
         _share_one_heap()
         has_coroutines = any(map(_is_coroutine, self.app.tasks.values()))

@@ -12,7 +12,7 @@ import struct
 import time
 from typing import Any, Callable, Mapping
 
-from celery import Celery, Task, signals
+from celery import Celery, Task, signals, states
 from celery.app.task import Context
 from celery.app.trace import TraceInfo, task_has_custom
 from celery.backends.base import Backend
@@ -58,7 +58,8 @@ class FinalHooks:
 
     def note_handover(self, handle: Callable[..., Any], info: TraceInfo, task: Task, req: Any, **options: Any) -> Any:
         """For `Retry` and `Ignore`. The task has sent its retry or its replacement before it raised them."""
-        self._note(req, req.id, *event_fields_of(info.retval))
+        if info.state != states.FAILURE:
+            self._note(req, req.id, *event_fields_of(info.retval))
         return handle(info, task, req, **options)
 
     def note_traced(self, fields: Mapping[str, Any], end: Any) -> None:

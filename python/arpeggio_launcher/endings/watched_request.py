@@ -21,6 +21,7 @@ from ..consuming.call_state import state_of
 from ..consuming.running_tasks import snapshot_of
 from ..ending import Ending, Settlement, ending_by, error_in, storable
 from ..pod_status import log
+from ..raised_errors import with_facts
 from ..shared_with_operator import NO_SECOND_RUN
 from ..step_ids import LOST_ERRORS, is_of_workflow, step_id_of
 from .conclusion import Conclusion
@@ -180,6 +181,7 @@ def _forbid_second_run(request: WatchedRequest, error: BaseException) -> None:
     is_forbidden = not task.acks_late or task.reject_on_worker_lost is False
     if is_forbidden and type(error).__name__ in LOST_ERRORS and is_of_workflow(request.id, request.request_dict):
         error.args = (f'{error} ({NO_SECOND_RUN})',)
+        with_facts(error, exc_forbidden_by='app')
 
 
 def _state_of_success(request: WatchedRequest) -> str:

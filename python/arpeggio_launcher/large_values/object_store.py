@@ -23,7 +23,7 @@ from ..connections.certificate_rules import describe_refusal
 from ..pod import Pod
 from .aws_hosts import aws_url_of
 from .kept_connections import KeptConnections
-from .store import StoreRefused, ValueStore
+from .store import StoreRefused, ValueMissing, ValueStore
 from .temporary_keys import Keys, TemporaryKeys
 
 # A request fails when the store neither takes nor sends data for this long.
@@ -186,7 +186,7 @@ def failure_of(server: str, status: int, content: bytes) -> Exception:
     found = re.search(rb'<Code>([\w.]{1,64})</Code>', content)
     code = found[1].decode() if found else f'HTTP status {status}'
     if code == 'NoSuchKey':
-        return StoreRefused(f'it {shared.GONE_VALUE}')
+        return ValueMissing()
     is_refusal = status < 500 and status not in (408, 429) and code not in shared.PASSING_CODES
     name = code.split('.')[0] if is_refusal else code
     advice = shared.STORE_WAYS_OUT.get(name) or shared.OTHER_WAYS_OUT['ofRequest' if is_refusal else 'ofStore']

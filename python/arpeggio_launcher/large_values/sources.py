@@ -11,7 +11,8 @@ import re
 from typing import TYPE_CHECKING, Any, Callable, List, Optional, cast
 
 from .. import shared_with_operator as shared
-from .store import STORE_ERRORS, StoreRefused, ValueStore, is_run, with_retries
+from ..raised_errors import with_facts
+from .store import STORE_ERRORS, ValueMissing, ValueStore, is_run, with_retries
 
 if TYPE_CHECKING:
     from redis import Redis
@@ -60,13 +61,13 @@ class Sources:
 
         def read() -> None:
             if store.read_and_hash(f'{run}/{digest}', buffer) != digest:
-                raise StoreRefused('it was changed there')
+                raise ValueMissing('it was changed there')
 
         try:
             with_retries(self._pauses_seconds, read)
         except STORE_ERRORS as error:
-            # The operator finds the URL of a missing cached value by the words "is in <url>, and".
-            raise ValueUnavailable(f'{what}, and cannot be read: {error}') from None
+            facts = {'exc_missing_value': url} if isinstance(error, ValueMissing) else {}
+            raise with_facts(ValueUnavailable(f'{what}, and cannot be read: {error}'), **facts) from None
 
     def results(self, fields: list[str]) -> list[str]:
         def read() -> list[str]:

@@ -17,7 +17,7 @@ from celery.app.task import Context
 
 from ..connections.redis_errors import REDIS_ERRORS
 from ..pod_status import log
-from ..shared_with_operator import KEY_HEADER
+from ..shared_with_operator import GONE_VALUE, KEY_HEADER
 
 MAX_REFUSALS = 3
 T = TypeVar('T')
@@ -25,6 +25,13 @@ T = TypeVar('T')
 
 class StoreRefused(Exception):
     """The store is reachable and has rejected the request, so a retry is unlikely to help."""
+
+
+class ValueMissing(StoreRefused):
+    """The value is gone, or was changed. If it came from the cache, the operator computes it again."""
+
+    def __init__(self, message: str = f'it {GONE_VALUE}') -> None:
+        super().__init__(message)
 
 
 STORE_ERRORS = (HTTPException, StoreRefused, *REDIS_ERRORS)

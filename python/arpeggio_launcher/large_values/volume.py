@@ -15,7 +15,7 @@ from urllib.parse import SplitResult
 
 from .. import shared_with_operator as shared
 from ..pod_status import log
-from .store import StoreRefused, ValueStore, is_run
+from .store import StoreRefused, ValueMissing, ValueStore, is_run
 
 if TYPE_CHECKING:
     from redis import Redis
@@ -32,7 +32,7 @@ class Volume(ValueStore):
         try:
             os.stat(self._mount_path)
             if not os.path.exists(self._path_of(name)):
-                raise StoreRefused(f'it {shared.GONE_VALUE}')
+                raise ValueMissing()
             with open(self._path_of(name), 'rb') as file:
                 file.readinto(buffer)
         except OSError as error:

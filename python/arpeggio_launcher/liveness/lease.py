@@ -26,6 +26,7 @@ from ..consuming.instructions import Instructions
 from ..consuming.intake import Intake, routing_key_of
 from ..consuming.running_tasks import running_requests
 from ..pod import Pod
+from ..private_names import missing_for_speed
 from ..signature_check import differing
 from ..startup.hooks import StartupHooks
 from ..startup.native_threads import allocate_lock
@@ -198,5 +199,5 @@ class Lease:
 def _later_concerns() -> dict[str, list[str]]:
     """Those that the worker may find after it has checked the app's settings."""
     unbatched = sorted(f'{task} (class {name})' for task, name in own_call_classes.copy().items())
-    found = {'SignaturesDiffer': differing, 'CallsRunAlone': unbatched}
+    found = {'SignaturesDiffer': differing, 'SpeedupsSkipped': missing_for_speed, 'CallsRunAlone': unbatched}
     return {reason: names[:5] for reason, names in found.items() if names}

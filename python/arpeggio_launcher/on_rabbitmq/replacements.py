@@ -11,12 +11,11 @@ from ..connections.addresses import addresses_of
 from ..connections.changing_servers import ChangingServers
 from ..consuming.in_flight_record import InFlightRecord
 from ..liveness.lease import Lease
-from ..replacing import Replacement, rely_on, wrap
+from ..replacing import Replacement, wrap
 from . import deadlines
 from .control_messages import ControlMessages
 from .control_queues import listen_under_any_name, make_exclusive
 from .existing_queues import ExistingQueues
-from .header_table import load_headers
 from .keyed_intake import KeyedIntake
 from .publisher_confirms import disconnect_if_interrupted, select_confirms_again
 from .republish import mark_if_republished, requeue_or_republish
@@ -42,11 +41,6 @@ class RabbitReplacements:
         yield from self._consuming()
         yield from self._connections()
         yield from self._remote_control()
-        yield rely_on('kombu:Message._reraise_error')
-        yield rely_on('kombu.transport.pyamqp:Channel._on_basic_cancel_ok')
-        yield rely_on('kombu.transport.pyamqp:Channel._basic_publish')
-        yield rely_on('kombu.transport.pyamqp:Channel._remove_tag')
-        yield rely_on('celery.worker.state:task_reserved')
 
     def _consuming(self) -> Iterator[Replacement]:
         intake = self.intake
@@ -67,8 +61,6 @@ class RabbitReplacements:
         yield wrap(
             'kombu:Consumer._basic_consume(self, queue, consumer_tag, no_ack, nowait)', intake.consume_unless_keyed
         )
-        # Decodes headers with less work.
-        yield wrap('amqp.serialization:loads(format, buf, offset)', load_headers)
         # Marks a republished message as redelivered.
         yield wrap('kombu.transport.pyamqp:Message.__init__(self, msg, channel)', mark_if_republished)
         # These two fill the free slot, and update the in-flight record. A reject republishes where needed.

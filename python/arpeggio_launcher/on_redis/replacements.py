@@ -14,7 +14,7 @@ from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.refused_consumer import skip_if_refused
 from ..eta_schedule.entries import EntriesOnRedis
 from ..pod import Pod
-from ..replacing import Replacement, rely_on, wrap
+from ..replacing import Replacement, wrap
 from .channel_check import ping_on_publishing_connection
 from .closed_sockets import poll_open_sockets, remember_socket
 from .free_slots import FreeSlots
@@ -36,9 +36,6 @@ def replacements_for_redis(
     yield from _fetching(pod, intake, entries)
     yield from _settling(intake)
     yield from _connections(pod, servers, in_flight, loop_connection, reconnect_soon)
-    for name in ('_q_for_pri', '_get_message_priority', '_in_poll', '_fanout_queues'):
-        yield rely_on(f'kombu.transport.redis:Channel.{name}')
-    yield rely_on('kombu.transport.redis:QoS._delivered')
 
 
 def _fetching(pod: Pod, intake: RedisIntake, entries: EntriesOnRedis) -> Iterator[Replacement]:

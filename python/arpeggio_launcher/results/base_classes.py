@@ -1,6 +1,6 @@
 """Stores the base classes of a step's exception beside its name, so that `retry.for` matches subclasses. If Celery has
 replaced the exception, the name and message of the original are stored too. So is its Retry-After, for
-the wait before a retry.
+the wait before a retry, and what `with_facts` has added to it.
 
 `core/runs/workflow/state/failure.ts` reads these fields. Celery's clients ignore them.
 """
@@ -12,7 +12,9 @@ import sys
 from types import ModuleType
 from typing import Any, Callable
 
-from celery import current_task, states
+from celery import Task, current_task, states
+from celery.app.task import Context
+from celery.app.trace import TraceInfo
 from celery.backends.base import Backend
 
 from ..context_state import edit_state, read_state
@@ -25,11 +27,30 @@ from ..step_ids import is_of_workflow
 def record_base_classes(
     mark: Callable[..., None], backend: Backend, task_id: str, exc: BaseException, *args: Any, **kwargs: Any
 ) -> None:
-    """Wraps the storing of a failure and of a retry, whose `exc` may be None."""
+    _record(task_id, exc, kwargs.get('request'))
+    mark(backend, task_id, exc, *args, **kwargs)
+
+
+def record_for_retry(handle: Callable[..., Any], info: TraceInfo, task: Task, request: Context, **options: Any) -> Any:
+    if info.state == states.RETRY:
+        _record(request.id, info.retval.exc, request)
+    return handle(info, task, request, **options)
+
+
+def record_facts(
+    store: Callable[..., Any], backend: Backend, task_id: str, result: Any, *args: Any, **kwargs: Any
+) -> Any:
+    """For the launcher's own errors. The main process stores some, and Celery passes each down a chain."""
     request = kwargs.get('request')
+    if isinstance(result, BaseException) and hasattr(result, 'arpeggio_facts') and isinstance(request, Context):
+        edit_state(request).error_fields = {**(read_state(request).error_fields or {}), **result.arpeggio_facts}
+    return store(backend, task_id, result, *args, **kwargs)
+
+
+def _record(task_id: str, exc: object, request: Any) -> None:
+    """The `exc` of a retry may be None."""
     if current_task and request is current_task.request and is_of_workflow(task_id, vars(request)):
         edit_state(request).error_fields = _fields_of(exc) if isinstance(exc, BaseException) else {}
-    mark(backend, task_id, exc, *args, **kwargs)
 
 
 def _fields_of(exc: BaseException) -> dict[str, Any]:

@@ -26,13 +26,14 @@ from arpeggio_celery.effects import is_of_app
 from .. import replacing
 from ..connections.redis_errors import REDIS_ERRORS, is_temporary_refusal
 from ..context_state import edit_state, read_state
+from ..private_names import ONE_TRIP_RESULTS, allows_speedup
 from ..shared_with_operator import STORE_IF_FREE_LUA
 
 # Larger results skip the script: it copies its arguments, and Redis serves nobody else meanwhile.
 MAX_BYTES = 1 << 16
 # The methods that this module bypasses. A later release of Celery may do more in them.
 PASSED_BY = ('_store_result', '_get_task_meta_for', 'get', '_set_with_state', 'set', '_set')
-IS_KNOWN_RELEASE = VERSION[:2] <= (5, 7)
+IS_KNOWN_RELEASE = VERSION[:2] <= (5, 7) and allows_speedup(ONE_TRIP_RESULTS)
 OWN_MODULES = ('celery.backends.base', 'celery.backends.redis', replacing.__name__)
 
 _functions_of = operator.attrgetter(*PASSED_BY)

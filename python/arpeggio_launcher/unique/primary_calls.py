@@ -79,7 +79,7 @@ class PrimaryCalls:
     def report_raised(
         self, handle: Callable[..., Any], info: TraceInfo, task: Task, request: Context, *args: Any, **kwargs: Any
     ) -> Any:
-        if is_awaited(request):
+        if info.state == states.FAILURE and is_awaited(request):
             error = info.retval
             trace = ''.join(traceback.format_exception(type(error), error, error.__traceback__))
             # The merged calls have their own arguments, and their own location for a result.

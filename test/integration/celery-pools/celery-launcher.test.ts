@@ -10,6 +10,7 @@ import { encodeTaskMessage } from '#core/celery/encode-task-message.ts';
 import { crashMessageOf } from '#core/reports/why/pools/crash-message.ts';
 import { packLauncher } from '#operator/desired/runtimes/launcher.ts';
 import { pythonSources } from '#operator/desired/runtimes/python-sources.ts';
+import { assembleLua, luaScriptPaths } from '../../../scripts/generated/lua-scripts.ts';
 import {
   celeryPython,
   forRelease,
@@ -178,6 +179,10 @@ test.each([
     'from kombu.transport.redis import Channel; del Channel._brpop_start',
   ],
   [
+    'has no kombu.Exchange._can_declare, which Arpeggio needs',
+    'import kombu.entity; del kombu.Exchange._can_declare; kombu.entity.__file__ = kombu.__file__',
+  ],
+  [
     "lacks a module or attribute that Arpeggio needs (cannot import name 'MultiChannelPoller' from 'kombu.transport.redis'",
     'import kombu.transport.redis as module; del module.MultiChannelPoller',
   ],
@@ -190,11 +195,26 @@ test.each([
     const options = { app, connection: redis.connection(3), podUid: 'other', env: { PYTHONPATH: folder } };
     const pod = await launchCelery({ ...options, release: '5.7.0' });
     await once(pod.child, 'close');
-    expect(pod.output()).toContain(`CeleryUnsupported: Celery 5.7.0 with kombu 5.7.0 and redis 8.1.0 ${trouble}`);
+    const said = /CeleryUnsupported: Celery \d\S+ with kombu \d\S+ and redis \d\S+ (.*)/.exec(pod.output())?.[1];
+    expect(said?.slice(0, trouble.length)).toBe(trouble);
     expect(pod.output()).toMatch(/: install a Celery version from 5.2 to 5.7, or upgrade Arpeggio\n$/);
     expect(pod.child.exitCode).toBe(78);
   },
 );
+
+test('a worker runs tasks without a speedup whose private name is missing, and reports that name', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'arpeggio-other-kombu-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const hide = 'from kombu.asynchronous import semaphore; semaphore.__file__ = __file__';
+  writeFileSync(join(folder, 'sitecustomize.py'), hide);
+  const options = { app, connection: redis.connection(4) };
+  const pod = await startLaunched({ ...options, podUid: 'slower', env: { PYTHONPATH: folder } });
+  onTestFinished(() => pod.stop(0));
+  expect(await runPython(options, "print(app.send_task('add', (1, 2)).get(timeout=60))"), pod.output()).toBe('3');
+  expect(JSON.parse((await redis.brokerKeys(4).get('arp:w:slower.1')) ?? '')).toMatchObject({
+    concerns: { SpeedupsSkipped: ['kombu.asynchronous.semaphore.LaxBoundedSemaphore._waiting'] },
+  });
+});
 
 test("Arpeggio's Celery start-up script reaches Python although it exceeds the size limit of one command-line argument", async () => {
   const noise = createHash('shake256', { outputLength: 300_000 }).digest('hex');
@@ -225,7 +245,7 @@ def main():
 
 test("minifying Arpeggio's Celery start-up script removes only comments and docstrings, and keeps the code's line and column numbers", async () => {
   const modules = Object.entries(pythonSources())
-    .filter(([path]) => !path.startsWith('pod_commands/'))
+    .filter(([path]) => path.endsWith('.py') && !path.startsWith('pod_commands/'))
     .map(([path, source]) => [path.replace('__main__', 'entry'), source] as const);
   const sources = Object.fromEntries(modules);
   const { words } = packLauncher({
@@ -235,6 +255,22 @@ test("minifying Arpeggio's Celery start-up script removes only comments and docs
   });
   const input = JSON.stringify(sources);
   expect(execFileSync(await celeryPython({}), ['-c', ...words], { input, encoding: 'utf8' })).toBe('[]\nTrue\n');
+});
+
+test('a Celery pod assembles the same Lua scripts from its packed files as TypeScript does', async () => {
+  const main = `from . import shared_with_operator as shared
+def main(): print(__import__('json').dumps([text for name, text in vars(shared).items() if name.endswith('_LUA')]))`;
+  const { words } = packLauncher({ ...pythonSources(), 'arpeggio_launcher/__main__.py': main });
+  const printed = execFileSync(await celeryPython({}), ['-c', ...words], { encoding: 'utf8' });
+  const scripts = JSON.parse(printed) as readonly string[];
+  const expected = luaScriptPaths.map(
+    (path) =>
+      `\n${assembleLua(path)
+        .map(({ text }) => `${text}\n`)
+        .join('')}`,
+  );
+  expect(scripts.length).toBeGreaterThan(20);
+  expect(scripts.filter((each) => !expected.includes(each))).toEqual([]);
 });
 
 test('a Celery worker waits for an unreachable broker, and logs that it is waiting', async () => {

@@ -31,7 +31,7 @@ const harmless: Readonly<Record<string, string>> = {
   'WorkerPool ScalingLimited': 'WithinBounds TooFewReplicas NotAutoscaled UnknownDepth',
   'WorkerPool PodsSchedulable': 'AllScheduled NoPods',
   'WorkerPool SettingsSafe':
-    'AllSafe SilentAtZero CallsRunAlone TimeLimitsIgnored PoolTypeDiffers SettingsDormant SettingsUnknown SettingsReplaced',
+    'AllSafe SilentAtZero SpeedupsSkipped CallsRunAlone TimeLimitsIgnored PoolTypeDiffers SettingsDormant SettingsUnknown SettingsReplaced',
   'WorkerPool GpusUsable': 'Verified Unverified',
   // During Standby the followed workload's own beat sends, and WorkloadFollowed reports its pods.
   'WorkerPool BeatSending': 'Sending BeatStarting Standby',

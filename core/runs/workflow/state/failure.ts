@@ -172,7 +172,7 @@ export function factsOf({ exc }: Failure): ErrorFacts {
 
 /**
  * Workers of 0.11.0 and earlier state these facts only in the message. Their results, up to format 11, may still wait in
- * Redis, so this reader stays as long as that format. No current message needs to keep these words.
+ * Redis, so this reader stays as long as that format.
  */
 function factsInWording({ type, message }: ErrorParts): ErrorFacts {
   if (message.includes('retry.onLost is Fail')) return { forbiddenBy: 'onLost' };
