@@ -88,6 +88,10 @@ export const limits = {
   fetchedBytes: 8 * 1024 * 1024,
   /** The same for in-flight messages. The operator reads those of whole fleets, so each call must be short. */
   inFlightBytesPerCall: 1024 * 1024,
+  /** Size of the results that may wait for the later stages of a map before it starts its items more slowly. */
+  waitingResultBytes: 16 * 1024 * 1024,
+  /** A stage of a map whose results would exceed this size keeps each only until the next stage has used it. */
+  consumedResultBytes: 64 * 1024 * 1024,
   /** Total size of the results that one pass over a run processes. A single larger result is processed alone. */
   recordedBytesPerCall: 8 * 1024 * 1024,
   /**

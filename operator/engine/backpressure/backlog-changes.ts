@@ -6,7 +6,7 @@ import type { DueAttempt, DueAttempts } from './due-attempts.ts';
 /** Returns the new count of each queue whose count differs from the one written last. */
 export function backlogChanges(
   written: ReadonlyMap<string, number>,
-  { counts }: DueAttempts,
+  { counts, withheld }: DueAttempts,
   published: readonly DueAttempt[],
 ): AdvanceRequest['backlogCounts'] {
   const held = new Map([...written.keys()].map((queue) => [queue, 0]));
@@ -16,6 +16,7 @@ export function backlogChanges(
       [...ofQueue.values()].reduce((sum, each) => sum + each, 0),
     );
   }
+  for (const [queue, count] of withheld) held.set(queue, (held.get(queue) ?? 0) + count);
   for (const { route } of published) held.set(route.queue, (held.get(route.queue) ?? 0) - 1);
   return [...held]
     .filter(([queue, count]) => count !== (written.get(queue) ?? 0))

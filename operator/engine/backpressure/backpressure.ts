@@ -86,6 +86,11 @@ export class Backpressure {
     return this.#queueOf(queueName).grant(bid, maxCount);
   }
 
+  /** How many more messages all runs together may publish to a queue now. */
+  publishCapacityOf(queueName: string): number {
+    return (this.#queues.get(queueName) ?? new QueueLimiter()).publishCapacity(this.#now(queueName));
+  }
+
   /** How many of the `count` messages that were just granted go to the front of the queue. */
   grantAhead(run: string, queueName: string, count: number): number {
     const part = this.#runs.get(run)?.get(queueName);

@@ -1,15 +1,18 @@
-// Collects the task attempts that a run could publish now, with their routes and priorities, within the run's
-// `maxParallel`. Backpressure then decides how many of them are published.
+// Counts the task attempts that a run could publish now, by queue and priority, within the run's `maxParallel`.
+// Backpressure then decides how many of them are published, and only those are listed.
 import { backoffMs } from '#core/base/backoff.ts';
+import { defined } from '#core/base/defined.ts';
 import { routingRepresentativesOf } from '#core/runs/canvas/routing-representatives.ts';
 import { stepAt, type TaskStep } from '#core/runs/canvas/plan.ts';
-import { routingClassOf, stepOfRoutingClass } from '#core/runs/workflow/evaluate/routing-class.ts';
+import { maxListedDue, type DueTasks } from '#core/runs/workflow/evaluate/due-tasks.ts';
+import { stepOfRoutingClass } from '#core/runs/workflow/evaluate/routing-class.ts';
 import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
 import { forEachPage } from '#core/runs/workflow/evaluate/evaluation-cache.ts';
 import { isInFlight, readSlot, slotStateAt, tickMs, type Slot } from '#core/runs/workflow/state/slots.ts';
 import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
 import { isRoute, type NoRoute, type Route, type RouteCache } from '../ports/route.ts';
 import { defaultPriority } from './backpressure.ts';
+import { withholdNewItems, type DueClass } from './new-items.ts';
 
 /** A due step without a route, and why it has none. */
 export interface Blocked extends NoRoute {
@@ -31,120 +34,141 @@ export interface DueAttempt {
 
 /** What a run wants to publish now. */
 export interface DueAttempts {
-  /**
-   * How many attempts may be published, by the queue's name on the wire and by priority. Includes those that `attempts`
-   * does not list.
-   */
+  /** How many attempts may be published, by the queue's name on the wire and by priority. */
   readonly counts: ReadonlyMap<string, ReadonlyMap<number, number>>;
-  /** The most urgent first, then in the order of the canvas. */
-  readonly attempts: readonly DueAttempt[];
+  /** The items of maps that wait to start until a queue has taken earlier results, by that queue. */
+  readonly withheld: ReadonlyMap<string, number>;
+  /**
+   * Lists the first attempts of the classes for which `budgetOf` has a budget, and takes each from it. The most urgent
+   * come first, then in the order of the canvas.
+   */
+  list(budgetOf: (dueClass: DueClass) => { left: number } | undefined): readonly DueAttempt[];
   readonly blocked?: Blocked;
   /** State slots of handlers that have just become due and have no route. */
   readonly stranded: readonly number[];
+}
+
+/** A selection of the due tasks. `counts` may exceed what `due` lists. */
+export interface SendableTasks {
+  readonly due: DueTasks;
+  readonly counts: ReadonlyMap<number, number>;
 }
 
 export interface DueAttemptsContext {
   readonly routes: RouteCache;
   readonly suspended: boolean;
   readonly maxParallel?: number | undefined;
+  /** Default: all due tasks. */
+  readonly sendable?: SendableTasks | undefined;
+  /** How many more messages backpressure allows in a queue now. */
+  readonly publishCapacityOf: (queue: string) => number;
 }
 
-/** Finds the attempts that a run may publish, before backpressure limits them. */
-export function dueAttemptsOf(view: RunView, { routes, suspended, maxParallel }: DueAttemptsContext): DueAttempts {
-  const list = new DueAttemptList(maxParallel === undefined ? Infinity : maxParallel - membersInFlight(view));
-  if (!suspended) {
-    const isAllLimited = maxParallel !== undefined && areRoutedMembers(view, routes);
-    for (const at of view.evaluation.due) {
-      if (isAllLimited && list.isFull) break;
-      addListed(list, view, { at, routes });
-    }
-    for (const [way, count] of view.evaluation.dueCounts) addUnlisted(list, view, { way, count, routes });
+/** Counts the attempts that a run may publish, before backpressure limits them. */
+export function dueAttemptsOf(view: RunView, context: DueAttemptsContext): DueAttempts {
+  const { routes, suspended, maxParallel, publishCapacityOf } = context;
+  const { due, counts: byClass } = context.sendable ?? {
+    due: view.evaluation.due,
+    counts: view.evaluation.due.counts(),
+  };
+  const classes = new Map<number, DueClass>();
+  const unrouted = new Map<number, NoRoute>();
+  for (const [routingClass, count] of suspended ? [] : byClass) {
+    const { step, route } = routeOfClass(view, routingClass, routes);
+    if (isRoute(route)) classes.set(routingClass, { step, route, priority: priorityOf(step, route), count });
+    else unrouted.set(routingClass, route);
   }
-  list.attempts.sort((a, b) => b.priority - a.priority);
-  const { counts, attempts, blocked, stranded } = list;
-  return { counts, attempts, stranded, ...(blocked === undefined ? {} : { blocked }) };
+  const withheld = withholdNewItems(view, classes, publishCapacityOf);
+  if (maxParallel !== undefined) limitMembers(due, classes, maxParallel - membersInFlight(view));
+  const counts = new Map<string, Map<number, number>>();
+  for (const { route, priority, count } of classes.values()) {
+    if (count === 0) continue;
+    const ofQueue = counts.getOrInsertComputed(route.queue, () => new Map());
+    ofQueue.set(priority, (ofQueue.get(priority) ?? 0) + count);
+  }
+  const list: DueAttempts['list'] = (budgetOf) => listAttempts(view, { due, classes }, budgetOf);
+  return { counts, withheld, list, ...findUnrouted(view, due, unrouted) };
 }
 
-/** Gathers due attempts, and no more tasks of the canvas than `maxParallel` allows. */
-class DueAttemptList {
-  readonly counts = new Map<string, Map<number, number>>();
-  readonly attempts: DueAttempt[] = [];
-  readonly named = new Map<number, number>();
-  readonly stranded: number[] = [];
-  blocked: Blocked | undefined;
-  #permits: number;
-
-  constructor(permits: number) {
-    this.#permits = Math.max(0, permits);
-  }
-
-  /** Whether `maxParallel` allows no further task of the canvas. */
-  get isFull(): boolean {
-    return this.#permits === 0;
-  }
-
-  /** Returns how many of `count` attempts `maxParallel` allows. Handlers are always allowed. */
-  take({ role }: TaskStep, count: number): number {
-    if (role !== 'Member') return count;
-    const taken = Math.min(count, this.#permits);
-    this.#permits -= taken;
-    return taken;
-  }
-
-  add(queue: string, priority: number, count: number): void {
-    const ofQueue = this.counts.get(queue) ?? new Map<number, number>();
-    this.counts.set(queue, ofQueue.set(priority, (ofQueue.get(priority) ?? 0) + count));
+/** Enforces the run's `maxParallel`: only the first `permits` tasks of the canvas count. Handlers are always allowed. */
+function limitMembers(due: DueTasks, classes: ReadonlyMap<number, DueClass>, permits: number): void {
+  const members = [...classes].filter(([, { step }]) => step.role === 'Member');
+  if (members.reduce((sum, [, { count }]) => sum + count, 0) <= permits) return;
+  const counts = new Map(members.map(([routingClass, { count }]) => [routingClass, { count, taken: 0 }]));
+  let left = Math.max(0, permits);
+  const isWanted = (routingClass: number): boolean => {
+    const { count = 0, taken = 0 } = counts.get(routingClass) ?? {};
+    return left > 0 && taken < Math.min(count, maxListedDue);
+  };
+  if (members.length > 1)
+    due.forEach(isWanted, (_slot, routingClass) => {
+      counts.getOrInsert(routingClass, { count: 0, taken: 0 }).taken += 1;
+      left -= 1;
+    });
+  for (const [routingClass, dueClass] of members) {
+    const taken = counts.get(routingClass)?.taken ?? 0;
+    const unlisted = Math.min(left, dueClass.count - taken);
+    dueClass.count = taken + unlisted;
+    left -= unlisted;
   }
 }
 
-function addListed(
-  list: DueAttemptList,
+function listAttempts(
   view: RunView,
-  { at, routes }: { readonly at: number; readonly routes: RouteCache },
-): void {
-  const { state } = view;
-  const position = stepMemberOfSlot(state.maps, at);
-  const step = taskAt(view, position.step);
-  const slot = readSlot(state.slots, at);
-  const route = routes.find(step, slot);
-  const way = routingClassOf(routingRepresentativesOf(view.plan), step, state.slots, at);
-  list.named.set(way, (list.named.get(way) ?? 0) + 1);
-  if (!isRoute(route)) {
-    list.blocked ??= { step: step.index, ...route };
-    if (step.role !== 'Member' && slot.state === 'Waiting') list.stranded.push(at);
-    return;
+  { due, classes }: { readonly due: DueTasks; readonly classes: ReadonlyMap<number, DueClass> },
+  budgetOf: Parameters<DueAttempts['list']>[0],
+): readonly DueAttempt[] {
+  const open = new Map<number, DueClass & { readonly budget: { left: number } }>();
+  for (const [routingClass, dueClass] of classes) {
+    const budget = budgetOf(dueClass);
+    if (budget !== undefined && budget.left > 0 && dueClass.count > 0) open.set(routingClass, { ...dueClass, budget });
   }
-  if (list.take(step, 1) === 0) return;
-  const priority = priorityOf(step, route);
-  list.attempts.push({ at, step, member: position.member, route, priority, delayMs: delayOf(step, slot, route) });
-  list.add(route.queue, priority, 1);
-}
-
-/** Counts the due attempts of one routing class (`routingClassOf`) that the evaluation does not list individually. */
-function addUnlisted(
-  list: DueAttemptList,
-  view: RunView,
-  { way, count, routes }: { readonly way: number; readonly count: number; readonly routes: RouteCache },
-): void {
-  const unlisted = count - (list.named.get(way) ?? 0);
-  if (unlisted <= 0) return;
-  const { step, route } = routeOfClass(view, way, routes);
-  if (!isRoute(route)) return;
-  const taken = list.take(step, unlisted);
-  if (taken > 0) list.add(route.queue, priorityOf(step, route), taken);
-}
-
-/** Whether no due task is a handler or lacks a route. Such tasks must be found even when `maxParallel` is reached. */
-function areRoutedMembers(view: RunView, routes: RouteCache): boolean {
-  return [...view.evaluation.dueCounts.keys()].every((way) => {
-    const { step, route } = routeOfClass(view, way, routes);
-    return step.role === 'Member' && isRoute(route);
+  const isWanted = (routingClass: number): boolean => {
+    const found = open.get(routingClass);
+    return found !== undefined && found.count > 0 && found.budget.left > 0;
+  };
+  const attempts: DueAttempt[] = [];
+  due.forEach(isWanted, (at, routingClass) => {
+    const found = open.get(routingClass);
+    if (found === undefined) return;
+    found.count -= 1;
+    found.budget.left -= 1;
+    const { route, priority } = found;
+    const { step: index, member } = stepMemberOfSlot(view.state.maps, at);
+    const step = taskAt(view, index);
+    attempts.push({ at, step, member, route, priority, delayMs: delayOf(step, readSlot(view.state.slots, at), route) });
   });
+  return attempts.sort((a, b) => b.priority - a.priority);
+}
+
+/** Finds the first due task without a route, and all such handlers. */
+function findUnrouted(
+  view: RunView,
+  due: DueTasks,
+  unrouted: ReadonlyMap<number, NoRoute>,
+): Pick<DueAttempts, 'blocked' | 'stranded'> {
+  const stranded: number[] = [];
+  if (unrouted.size === 0) return { stranded };
+  let blocked: Blocked | undefined;
+  const isHandler = (routingClass: number): boolean => stepOfClass(view, routingClass).step.role !== 'Member';
+  const isWanted = (routingClass: number): boolean =>
+    unrouted.has(routingClass) &&
+    (blocked === undefined || (isHandler(routingClass) && stranded.length < maxListedDue));
+  due.forEach(isWanted, (at, routingClass) => {
+    const noRoute = unrouted.get(routingClass);
+    blocked ??= noRoute && { step: stepMemberOfSlot(view.state.maps, at).step, ...noRoute };
+    if (isHandler(routingClass) && slotStateAt(view.state.slots, at) === 'Waiting') stranded.push(at);
+  });
+  return { stranded, ...defined({ blocked }) };
+}
+
+function stepOfClass(view: RunView, routingClass: number): { step: TaskStep; escalated: boolean } {
+  const { step, escalated } = stepOfRoutingClass(routingRepresentativesOf(view.plan), routingClass);
+  return { step: taskAt(view, step), escalated };
 }
 
 function routeOfClass(view: RunView, way: number, routes: RouteCache): { step: TaskStep; route: Route | NoRoute } {
-  const { step: index, escalated } = stepOfRoutingClass(routingRepresentativesOf(view.plan), way);
-  const step = taskAt(view, index);
+  const { step, escalated } = stepOfClass(view, way);
   return { step, route: routes.find(step, { attempt: escalated ? 1 : 0, lost: 0 }) };
 }
 

@@ -176,12 +176,16 @@ export class QueueLimiter {
     this.#grantedSince = 0;
   }
 
+  publishCapacity(now: Now): number {
+    return publishCapacityOf(this.#facts(now));
+  }
+
   /** Reserves the free capacity for the runs that are served next, and returns their bids. */
   allocate({ slots, nowMs }: Now): readonly Bid[] {
     this.#durations.begin(this.#usableSlots(slots), nowMs);
     if (this.#held === 0) return [];
     const allocated: Bid[] = [];
-    const capacity = (): number => publishCapacityOf(this.#facts({ slots, nowMs })) - this.#allotted;
+    const capacity = (): number => this.publishCapacity({ slots, nowMs }) - this.#allotted;
     const open = priorities
       .flatMap((priority) => this.#schedulers.get(priority) ?? [])
       .filter((scheduler) => !scheduler.isEmpty);

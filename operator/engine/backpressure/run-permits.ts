@@ -5,6 +5,7 @@ import type { Decision } from '#core/runs/workflow/decide/decide.ts';
 import { forEachTaskSlot } from '#core/runs/workflow/state/layout.ts';
 import type { RunState } from '#core/runs/workflow/state/run-state.ts';
 import { isInFlight, slotStateAt } from '#core/runs/workflow/state/slots.ts';
+import type { Route } from '../ports/route.ts';
 import type { DueAttempt, DueAttempts } from './due-attempts.ts';
 import type { Backpressure } from './backpressure.ts';
 
@@ -12,8 +13,6 @@ type QueueOf = (slot: number) => string | undefined;
 
 /** The permits for one queue and priority that a pass has not used yet, and how many of them are expedited. */
 interface Grant {
-  readonly queue: string;
-  readonly priority: number;
   left: number;
   ahead: number;
 }
@@ -65,27 +64,15 @@ export class RunPermits {
   }
 
   /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */
-  granted({ counts, attempts }: DueAttempts, maxCount: number): readonly DueAttempt[] {
+  granted(due: Pick<DueAttempts, 'counts' | 'list'>, maxCount: number): readonly DueAttempt[] {
     const permits = this.#kept;
     this.#kept = new Map();
-    this.#backpressure.request(this.#uid, withoutPermitted(counts, permits));
-    const granted: DueAttempt[] = [];
-    const grants = new Map<string, Grant>();
-    let grant: Grant | undefined;
-    for (const attempt of attempts) {
-      if (granted.length >= maxCount) break;
-      if (grant === undefined || !isFor(grant, attempt)) {
-        const key = keyOf(attempt);
-        const kept = permits.get(key) ?? 0;
-        grant = grants.get(key) ?? this.#grant(attempt, { attempts, kept, maxCount: maxCount - granted.length });
-        grants.set(key, grant);
-      }
-      if (grant.left === 0) continue;
-      granted.push(this.#goesFirst(attempt, grant) ? this.#expedite(attempt) : attempt);
-      grant.left -= 1;
-      grant.ahead -= 1;
-    }
-    for (const [key, { left }] of grants) permits.set(key, left);
+    this.#backpressure.request(this.#uid, withoutPermitted(due.counts, permits));
+    const grants = this.#grant(due.counts, permits, maxCount);
+    const granted = due
+      .list((dueClass) => grants.get(keyOf(dueClass)))
+      .map((attempt) => (this.#goesFirst(attempt, grants.get(keyOf(attempt))) ? this.#expedite(attempt) : attempt));
+    for (const [key, { left }] of grants) permits.set(key, (permits.get(key) ?? 0) + left);
     this.#release(permits);
     this.#recordQueues(granted);
     return granted;
@@ -125,8 +112,9 @@ export class RunPermits {
     if (granted.length > 0) this.lastQueues = [...new Set(granted.map(({ route }) => route.queue))];
   }
 
-  #goesFirst({ delayMs }: DueAttempt, { ahead, queue }: Grant): boolean {
-    return ahead > 0 || this.#backpressure.grantAheadAfterDelay(this.#uid, queue, delayMs);
+  #goesFirst({ delayMs, route }: DueAttempt, grant: Grant | undefined): boolean {
+    if (grant !== undefined && (grant.ahead -= 1) >= 0) return true;
+    return this.#backpressure.grantAheadAfterDelay(this.#uid, route.queue, delayMs);
   }
 
   #expedite(attempt: DueAttempt): DueAttempt {
@@ -134,13 +122,24 @@ export class RunPermits {
     return { ...attempt, goesFirst: true };
   }
 
-  #grant(
-    { route: { queue }, priority }: DueAttempt,
-    { attempts, kept, maxCount }: Pick<DueAttempts, 'attempts'> & { readonly kept: number; readonly maxCount: number },
-  ): Grant {
-    const named = attempts.filter((each) => each.route.queue === queue && each.priority === priority).length;
-    const count = this.#backpressure.grant(this.#uid, queue, priority, Math.max(0, Math.min(named, maxCount - kept)));
-    return { queue, priority, left: kept + count, ahead: this.#backpressure.grantAhead(this.#uid, queue, count) };
+  /** Grants at most `maxCount` permits, the most urgent first. It takes those in `kept` before it acquires new ones. */
+  #grant(counts: DueAttempts['counts'], kept: Map<string, number>, maxCount: number): ReadonlyMap<string, Grant> {
+    const wanted = [...counts].flatMap(([queue, ofQueue]) =>
+      [...ofQueue.keys()].map((priority) => ({ route: { queue }, priority })),
+    );
+    const grants = new Map<string, Grant>();
+    let left = maxCount;
+    for (const each of wanted.sort((a, b) => b.priority - a.priority)) {
+      const { queue } = each.route;
+      const key = keyOf(each);
+      const reused = Math.min(left, kept.get(key) ?? 0);
+      if (reused > 0) kept.set(key, (kept.get(key) ?? 0) - reused);
+      if (left === 0) break;
+      const count = this.#backpressure.grant(this.#uid, queue, each.priority, left - reused);
+      grants.set(key, { left: reused + count, ahead: this.#backpressure.grantAhead(this.#uid, queue, count) });
+      left -= reused + count;
+    }
+    return grants;
   }
 
   #release(permits: ReadonlyMap<string, number>): void {
@@ -150,11 +149,7 @@ export class RunPermits {
   }
 }
 
-function isFor(grant: Grant, { route, priority }: DueAttempt): boolean {
-  return grant.queue === route.queue && grant.priority === priority;
-}
-
-function keyOf({ route, priority }: DueAttempt): string {
+function keyOf({ route, priority }: { readonly route: Pick<Route, 'queue'>; readonly priority: number }): string {
   return `${priority}/${route.queue}`;
 }
 

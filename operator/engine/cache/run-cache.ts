@@ -13,13 +13,14 @@ import { listItems } from '#core/celery/values/list-parts.ts';
 import type { GroupsOf } from '#core/runs/workflow/decide/expand-maps.ts';
 import type { Decision } from '#core/runs/workflow/decide/decide.ts';
 import type { Observation } from '#core/runs/workflow/decide/observation.ts';
+import { DueTasks } from '#core/runs/workflow/evaluate/due-tasks.ts';
 import { routingClassOf, stepOfRoutingClass } from '#core/runs/workflow/evaluate/routing-class.ts';
-import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
 import { taskIdOf } from '#core/runs/workflow/publish/message.ts';
-import { enclosingMapOf } from '#core/runs/workflow/state/expanded-map.ts';
+import { enclosingMapOf, stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
 import { forEachTaskSlot, taskSlotOf } from '#core/runs/workflow/state/layout.ts';
 import { isCachedAt, isInFlight, readSlot, slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { CacheStore, CacheWriteResult } from '#io/cache/cache-store.ts';
+import type { SendableTasks } from '../backpressure/due-attempts.ts';
 import { isPaused } from '../ports/paused-run.ts';
 import type { CachePorts, CachingRun } from './cache-ports.ts';
 import { cachedTaskFinder, entryKeysOf, keysOf, maxKeysPerPass, type CachedTask, type KeyedCall } from './call-keys.ts';
@@ -152,7 +153,7 @@ export class RunCache implements CacheObservations {
     if (folders.length > 0) await this.#ports.cache.store.dropValues(folders);
     await this.#sorter.sort();
     const cachedTaskAt = cachedTaskFinder(this.#run);
-    const due = isPaused(this.#run) ? [] : view.evaluation.due.flatMap((at) => cachedTaskAt(at) ?? []);
+    const due = isPaused(this.#run) ? [] : view.evaluation.due.slots.flatMap((at) => cachedTaskAt(at) ?? []);
     const { calls, needs } = keysOf(this.#run, this.#due.keepOnly(due), this.#ports.cache.bounds);
     for (const call of calls) this.#due.add(call);
     supplies.need(needs);
@@ -172,8 +173,8 @@ export class RunCache implements CacheObservations {
     return [...successes, ...seen];
   }
 
-  /** A view of the run in which only those cached tasks are due that must be published. */
-  sendable(): RunView {
+  /** The due tasks, of which those with `cache` only if they must be published. */
+  sendable(): SendableTasks {
     const { view } = this.#run;
     const { plan, state, evaluation } = view;
     this.waitsFor.clear();
@@ -181,22 +182,21 @@ export class RunCache implements CacheObservations {
     this.#groupedMapGate.awaitedRev = undefined;
     this.#hasMore ||= this.#sorter.hasMore;
     // Nothing is due while a hit must run again, because its successors would get the lost value again.
-    const listed = isPaused(this.#run) || this.#runAgain.size > 0 ? [] : evaluation.due;
+    const listed = isPaused(this.#run) || this.#runAgain.size > 0 ? [] : evaluation.due.slots;
     const alike = routingRepresentativesOf(plan);
     const isPlain = (way: number): boolean => !('cache' in stepAt(plan, stepOfRoutingClass(alike, way).step));
-    const dueCounts = new Map([...evaluation.dueCounts].filter(([way]) => listed.length > 0 && isPlain(way)));
+    const plain = new Map([...evaluation.due.counts()].filter(([way]) => listed.length > 0 && isPlain(way)));
     const chosen = new Set<string>();
     const cachedTaskAt = cachedTaskFinder(this.#run);
-    const due = listed.filter((at) => {
+    const due = new DueTasks();
+    for (const at of listed) {
       const task = cachedTaskAt(at);
-      if (task === undefined) return true;
-      if (!this.#maySend(task, chosen)) return false;
-      const way = routingClassOf(alike, task.step, state.slots, at);
-      dueCounts.set(way, (dueCounts.get(way) ?? 0) + 1);
-      return true;
-    });
+      if (task !== undefined && !this.#maySend(task, chosen)) continue;
+      const step = task?.step ?? stepAt(plan, stepMemberOfSlot(state.maps, at).step);
+      due.add(routingClassOf(alike, step, state.slots, at), at);
+    }
     this.knowsWaits ||= this.#areAllWaitsKnown;
-    return { ...view, evaluation: { ...evaluation, due, dueCounts } };
+    return { due, counts: new Map([...due.counts(), ...plain]) };
   }
 
   /**

@@ -107,9 +107,7 @@ export class RunDriver {
     if (this.isHalted || this.#busy || this.#scheduled || !this.run.isCertain || this.run.outbox.texts.length > 0)
       return false;
     const { due, toExpand, fetch } = this.run.view.evaluation;
-    return (
-      (due.length + toExpand.length + fetch.length === 0 || isPaused(this.run)) && outstandingOf(this).length === 0
-    );
+    return (due.size + toExpand.length + fetch.length === 0 || isPaused(this.run)) && outstandingOf(this).length === 0;
   }
 
   /** Whether `release` was called. Until then the driver has not changed its run. */

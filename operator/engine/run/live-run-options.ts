@@ -30,6 +30,7 @@ export interface LiveRunPorts
       | 'broker'
       | 'newTag'
       | 'clock'
+      | 'log'
       | 'payloadLimits'
       | 'memory'
       | 'telemetry'

@@ -1,14 +1,16 @@
 // One Workflow run in the operator's memory, and the pass that advances it. A pass takes the new observations, decides
 // what follows, and writes the outcomes and the next messages to Redis in one atomic call. `RunDriver` schedules the
 // passes.
+import { errorText } from '#core/base/error-text.ts';
 import type { Plan } from '#core/runs/canvas/plan.ts';
 import type { AdvanceResponse, AdvanceRequest, StoredRun, RunHead } from '#core/runs/workflow/state/advance.ts';
 import type { RunView } from '#core/runs/workflow/evaluate/run-view.ts';
-import type { RunIdentity } from '#core/runs/workflow/publish/message.ts';
+import { endedTaskId, type RunIdentity } from '#core/runs/workflow/publish/message.ts';
 import type { GroupsOf } from '#core/runs/workflow/decide/expand-maps.ts';
 import type { Observation } from '#core/runs/workflow/decide/observation.ts';
 import { lostWithResults } from '#core/runs/workflow/decide/lost-list-results.ts';
-import { tickMs } from '#core/runs/workflow/state/slots.ts';
+import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
+import { readSlot, tickMs } from '#core/runs/workflow/state/slots.ts';
 import { usesCache } from '#core/tasks/cache/uses-cache.ts';
 import type { RunKey } from '#io/runs/run-store.ts';
 import { ClientIdResults } from '../client-ids/client-id-results.ts';
@@ -21,7 +23,7 @@ import { planPass } from './plan-pass.ts';
 import type { LiveRunOptions, LiveRunPorts } from './live-run-options.ts';
 import { isOlder, dataLossOf, recoveredWithout } from './data-loss.ts';
 import type { Outbox } from './outbox.ts';
-import type { Route } from '../ports/route.ts';
+import type { Route, RouteCache } from '../ports/route.ts';
 import { TaskTelemetry } from './task-telemetry.ts';
 import { RunStateCache } from './run-state-cache.ts';
 import { TaskReports } from './task-reports.ts';
@@ -30,7 +32,7 @@ import type { RunSettings } from '../ports/run-settings.ts';
 import { RunsMemory } from '../memory/runs-memory.ts';
 import { storeFailures } from '../ports/stored-failure.ts';
 import { TextFetcher } from './text-fetcher.ts';
-import { dueAttemptsOf, type Blocked } from '../backpressure/due-attempts.ts';
+import { dueAttemptsOf, type Blocked, type DueAttempts } from '../backpressure/due-attempts.ts';
 import { isPassAccepted, type PassOutcome, type PassSize } from './pass.ts';
 import { RunCache } from '../cache/run-cache.ts';
 
@@ -288,8 +290,7 @@ export class LiveRun {
     const routeOf = (slot: number): Route | undefined =>
       this.#routes.findForEndedAttempt(this.plan, decision, slot, routes);
     this.#inFlight.releaseEnded(decision, (slot) => routeOf(slot)?.queue);
-    const { maxParallel } = this.settings;
-    const due = dueAttemptsOf(this.#sendable, { routes, suspended: this.#publishesNothing, maxParallel });
+    const due = this.#dueAttempts(routes);
     this.blocked = due.blocked;
     const granted = this.#inFlight.granted(due, this.inbox.hasFailure ? 0 : size.publishes);
     const input = { decision, due, granted, backlogCounts: this.#memory.backlogCounts };
@@ -306,8 +307,10 @@ export class LiveRun {
       outcome = await this.#write({ fence, rev: this.rev, ...changes }, seen);
       this.clientIdResults.onRecorded(changes.records);
       const { before } = decision;
-      if (isPassAccepted(outcome))
+      if (isPassAccepted(outcome)) {
         this.reported.report(this, { before, decidedAtTicks, ...changes, ...planned }, routeOf);
+        this.#deleteResults(decision.consumed);
+      }
     }
     if (planned.runAgain.size === 0 || !isPassAccepted(outcome)) return outcome;
     return { did: 'Lost', recovered: recoveredWithout(this, planned.runAgain) };
@@ -346,16 +349,34 @@ export class LiveRun {
     return lost;
   }
 
-  get #publishesNothing(): boolean {
-    return this.settings.cancelHandlers === true || isPaused(this);
+  #dueAttempts(routes: RouteCache): DueAttempts {
+    return dueAttemptsOf(this.view, {
+      routes,
+      suspended: this.settings.cancelHandlers === true || isPaused(this),
+      maxParallel: this.settings.maxParallel,
+      sendable: this.cache?.sendable(),
+      publishCapacityOf: (queue) => this.#ports.backpressure.publishCapacityOf(queue),
+    });
+  }
+
+  /** Deletes the results of which the run has just deleted its copies. One that stays expires like any other. */
+  #deleteResults(slots: readonly number[]): void {
+    if (slots.length === 0) return;
+    const { state } = this.view;
+    const ids = slots.map((at) =>
+      endedTaskId(this.identity, stepMemberOfSlot(state.maps, at), readSlot(state.slots, at)),
+    );
+    this.#ports.results.forget(ids).catch((error: unknown) => {
+      const fields = { workflow: this.key.uid, error: errorText(error) };
+      this.#ports.log.warn(
+        fields,
+        'could not delete results that their next steps have used; they stay until they expire',
+      );
+    });
   }
 
   get #groupsOf(): GroupsOf | undefined {
     return this.cache?.groupsOf;
-  }
-
-  get #sendable(): RunView {
-    return this.cache?.sendable() ?? this.view;
   }
 
   #countInFlight(): void {

@@ -2,6 +2,7 @@
 // the one change that is written to Redis atomically.
 import type { AdvanceRequest } from '#core/runs/workflow/state/advance.ts';
 import type { Decision } from '#core/runs/workflow/decide/decide.ts';
+import { maxListedDue } from '#core/runs/workflow/evaluate/due-tasks.ts';
 import type { StoredFailure } from '#core/runs/workflow/publish/message.ts';
 import { slotStateAt } from '#core/runs/workflow/state/slots.ts';
 import type { UnfetchedTexts } from '#core/runs/workflow/state/unfetched-texts.ts';
@@ -73,7 +74,8 @@ export function planPass(
 /** The state slots of handlers that have just become due, and that backpressure holds. */
 function heldHandlers({ view }: PublishingRun, due: DueAttempts, granted: readonly DueAttempt[]): readonly number[] {
   const grantedSlots = new Set(granted.map(({ at }) => at));
-  return due.attempts
-    .filter(({ step, at }) => step.role !== 'Member' && slotStateAt(view.state.slots, at) === 'Waiting')
+  return due
+    .list(({ step }) => (step.role === 'Member' ? undefined : { left: maxListedDue }))
+    .filter(({ at }) => slotStateAt(view.state.slots, at) === 'Waiting')
     .flatMap(({ at }) => (grantedSlots.has(at) ? [] : at));
 }

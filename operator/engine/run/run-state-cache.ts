@@ -195,13 +195,16 @@ export class RunStateCache {
 
   /** Commits: the store has written the request and is now at this revision. */
   settle({ publishes, records, backlogCounts }: AdvanceRequest, rev: number): void {
+    const decided = this.#before?.slots;
     this.#before = undefined;
     this.texts.enforceLimits();
     this.#head = { ...this.#head, rev };
-    const { slots } = this.#state;
-    for (const { at, slot } of [...records, ...publishes]) {
+    const { slots, maps } = this.#state;
+    // The records of the decision are applied already. Others are of due tasks whose messages could not be built.
+    const unapplied = records.filter(({ at, slot }) => slotStateAt(slots, at) !== slot.state || !decided?.has(at));
+    for (const { at, slot } of [...unapplied, ...publishes]) {
       writeSlot(slots, at, slot);
-      this.#blocks.touch(at, this.#state.maps);
+      this.#blocks.touch(at, maps);
     }
     this.#retain(records);
     this.#evictListParts(partsOfLongLists(this.plan, this.#state, records));
@@ -211,7 +214,7 @@ export class RunStateCache {
       const all = new Map([...this.#backlogCounts, ...backlogCounts.map(({ queue, held }) => [queue, held] as const)]);
       this.#backlogCounts = new Map([...all].filter(([, held]) => held > 0));
     }
-    this.#evaluation = this.#evaluationAfter(publishes, records);
+    this.#evaluation = unapplied.length > 0 ? this.#evaluated() : this.#evaluationAfter(publishes);
   }
 
   #discard(discards: Discards | undefined): void {
@@ -238,19 +241,14 @@ export class RunStateCache {
    * Updates the evaluation without rescanning all state slots of a wide run. A due step that was published is still
    * active, and only no longer due.
    */
-  #evaluationAfter(publishes: AdvanceRequest['publishes'], records: AdvanceRequest['records']): Evaluation {
-    const { due, dueCounts } = this.#evaluation;
-    const recorded = new Set(records.map(({ at }) => at));
-    if (due.some((at) => recorded.has(at))) return this.#evaluated();
-    const published = new Set(publishes.map(({ at }) => at));
-    const counts = new Map(dueCounts);
+  #evaluationAfter(publishes: AdvanceRequest['publishes']): Evaluation {
+    if (publishes.length === 0) return this.#evaluation;
+    const { slots, maps } = this.#state;
     const alike = routingRepresentativesOf(this.plan);
-    for (const at of published) {
-      const step = stepAt(this.plan, stepMemberOfSlot(this.#state.maps, at).step);
-      const way = routingClassOf(alike, step, this.#state.slots, at);
-      counts.set(way, (counts.get(way) ?? 1) - 1);
-    }
-    return { ...this.#evaluation, due: due.filter((at) => !published.has(at)), dueCounts: counts };
+    const classOf = (at: number): number =>
+      routingClassOf(alike, stepAt(this.plan, stepMemberOfSlot(maps, at).step), slots, at);
+    const due = this.#evaluation.due.without(new Map(publishes.map(({ at }) => [at, classOf(at)])));
+    return { ...this.#evaluation, due };
   }
 
   #retain(records: AdvanceRequest['records']): void {

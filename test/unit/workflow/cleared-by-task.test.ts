@@ -16,7 +16,7 @@ function afterStop(view: RunView, cleared: readonly Clearable[], member = 0) {
   const seen = { step, member, attempt: 0, seen: 'Succeeded', result: '7' as JsonText, cleared } as const;
   const context = { nowTicks: 0, run48: '', run: { name: 'w', namespace: 'n', uid: 'u' }, payloadLimits };
   const decision = decide(plan, state, [seen], context);
-  const due = decision.evaluation.due.map((at) => plan.steps[at]?.path);
+  const due = decision.evaluation.due.slots.map((at) => plan.steps[at]?.path);
   return { ...view, ...decision, due };
 }
 

@@ -76,10 +76,13 @@ test.each([
     const changes = members.map((each, at) => [base + at, { ...each, carried: false, atTicks: 0 }] as const);
     const maps = new Map('map' in spec ? [[0, { base, count: members.length, width: 1 }]] : []);
     const state = { ...initialState(0), slots: withSlots(new Uint8Array(0), changes), maps };
-    const { due, dueCounts } = evaluate(ofCase, state, { nowTicks: 1, judge: () => 'Holds' });
-    expect(due).toEqual(members.map((_, at) => base + at));
+    const { due } = evaluate(ofCase, state, { nowTicks: 1, judge: () => 'Holds' });
+    expect(due.slots).toEqual(members.map((_, at) => base + at));
     expect(
-      [...dueCounts].map(([way, count]) => ({ count, ...stepOfRoutingClass(routingRepresentativesOf(ofCase), way) })),
+      [...due.counts()].map(([way, count]) => ({
+        count,
+        ...stepOfRoutingClass(routingRepresentativesOf(ofCase), way),
+      })),
     ).toEqual([
       { step: 1, escalated: false, count: 3 },
       { step: 1, escalated: true, count: 2 },

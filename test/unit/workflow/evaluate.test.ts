@@ -26,7 +26,12 @@ function seen(spec: WorkflowSpec, slots: Readonly<Record<string, SlotState>>, ca
     const step = plan.steps[index];
     return step?.kind === 'Task' ? step.task : (step?.kind ?? '?');
   };
-  return { due: due.map(name), root: states[0], stage, states: new Map(states.map((state, i) => [name(i), state])) };
+  return {
+    due: due.slots.map(name),
+    root: states[0],
+    stage,
+    states: new Map(states.map((state, i) => [name(i), state])),
+  };
 }
 
 const chain = { chain: [t('a'), t('b'), t('c')] };

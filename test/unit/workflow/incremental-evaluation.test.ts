@@ -131,7 +131,7 @@ class Twice {
     // With more to decide, what was to change is done since.
     if (!decision.hasMore) this.#isAsWithout(decision.evaluation);
     const { due } = decision.evaluation;
-    for (const at of due.slice(0, 1 + (which % 5))) {
+    for (const at of due.slots.slice(0, 1 + (which % 5))) {
       const slot = { ...readSlot(this.#state.slots, at), state: 'Published' as const, atTicks: this.#nowTicks };
       this.#state.slots.set(encodeSlot(slot), at * slotBytes);
       this.#blocks.touch(at, this.#state.maps);
@@ -179,10 +179,10 @@ class Twice {
 }
 
 /** Leaves out the state slots that belong to no element, such as those of the steps within an inner map. */
-function said(plan: Plan, { maps }: RunState, { states, ...rest }: Evaluation): object {
+function said(plan: Plan, { maps }: RunState, { states, due, ...rest }: Evaluation): object {
   const used: string[] = [];
   forEachSlot(plan, maps, (_step, _member, at) => used.push(states[at] ?? 'Waiting'));
-  return { states: used.join(' '), ...rest };
+  return { states: used.join(' '), due: due.slots, dueCounts: due.counts(), ...rest };
 }
 
 describe('the incremental computation of which steps of a run can start', () => {

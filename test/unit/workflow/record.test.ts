@@ -209,7 +209,7 @@ describe('one cycle in which the operator processes the task events of a run', (
     const { records, state, evaluation } = decide(plan, empty, seen, now);
     expect(records.map(({ at: slot, slot: { state: now } }) => `${slot} ${now}`)).toEqual(['1 Succeeded']);
     expect(readSlot(state.slots, 1).state).toBe('Succeeded');
-    expect(evaluation.due).toEqual([2]);
+    expect(evaluation.due.slots).toEqual([2]);
   });
 
   test('does not modify the state that it starts from', () => {
@@ -244,7 +244,10 @@ describe('one cycle in which the operator processes the task events of a run', (
   });
 
   test('records nothing if there are no events, and still returns the tasks that are ready to start', () => {
-    expect(decide(plan, empty, [], now)).toMatchObject({ records: [], evaluation: { due: [1], stage: 'Running' } });
+    expect(decide(plan, empty, [], now)).toMatchObject({
+      records: [],
+      evaluation: { due: { slots: [1] }, stage: 'Running' },
+    });
   });
 });
 

@@ -53,7 +53,7 @@ class TestRun {
     const kept = new Map(this.state.kept as Map<number, JsonText>);
     for (const { at, keep } of records) if (keep !== undefined) kept.set(at, keep);
     this.state = { ...state, kept };
-    for (const at of evaluation.due) {
+    for (const at of evaluation.due.slots) {
       const slot = { ...readSlot(state.slots, at), state: 'Published' as const, atTicks: nowTicks };
       this.state.slots.set(encodeSlot(slot), at * slotBytes);
     }

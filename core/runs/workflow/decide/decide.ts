@@ -32,6 +32,7 @@ import { recordOf, type RecordContext } from './task-transitions.ts';
 import type { ResultLimits } from './result-limit.ts';
 import { TextsLeft, type RetainedText, type UnfetchedTexts } from '../state/unfetched-texts.ts';
 import type { MissingInput } from '../evaluate/missing-input.ts';
+import { resultConsumedBy } from '../state/consumed-results.ts';
 import type { RunView } from '../evaluate/run-view.ts';
 import { abortedSlot } from '../state/aborted.ts';
 import type { StepMember } from '../state/expanded-map.ts';
@@ -71,6 +72,8 @@ export interface Decision {
   readonly landed: readonly number[];
   /** State slots that the engine ended itself, without a worker's result: their message was withdrawn or is lost. */
   readonly unanswered: ReadonlySet<number>;
+  /** State slots of results that these records discard, because the next task has used them. */
+  readonly consumed: readonly number[];
   /** The evaluation of the new state. `evaluation.due` has the tasks to publish. */
   readonly evaluation: Evaluation;
   /** State slots of tasks that must run again first, because later steps need their results and these are lost. */
@@ -158,7 +161,7 @@ function abortOverflowingLists(draft: Draft, plan: Plan, evaluation: Evaluation,
 }
 
 function decisionOf(draft: Draft, evaluation: Evaluation, hasMore: boolean): Decision {
-  const { state, records, expansions, before, lacking, unanswered } = draft;
+  const { state, records, expansions, before, lacking, unanswered, consumed } = draft;
   const landed = draft.inFlight.filter((at) => !isInFlight(slotStateAt(state.slots, at)));
   const lacks = [...lacking, ...draft.lackingForLoops, ...draft.deferred];
   const runAgain = new Set([
@@ -166,7 +169,7 @@ function decisionOf(draft: Draft, evaluation: Evaluation, hasMore: boolean): Dec
     ...lacks.flatMap((lack) => ('runAgain' in lack ? [lack.runAgain] : [])),
   ]);
   const fetch = [...evaluation.fetch, ...lacks.flatMap((lack) => ('fetch' in lack ? [lack.fetch] : []))];
-  const found = { records: [...records.values()], expansions, before, landed, unanswered };
+  const found = { records: [...records.values()], expansions, before, landed, unanswered, consumed };
   const deferred = draft.deferred.map(({ seen }) => seen);
   return { state, ...found, evaluation, runAgain, fetch, deferred, hasMore };
 }
@@ -185,6 +188,7 @@ interface Draft {
   /** Changed state slots that were in flight before. */
   readonly inFlight: number[];
   readonly unanswered: Set<number>;
+  readonly consumed: number[];
   /** Result lists that these observations may have made too long, by state slot. */
   readonly longLists: Map<number, LongList>;
   readonly blocks: EvaluationCache | undefined;
@@ -196,7 +200,7 @@ function draftOf(plan: Plan, current: RunState, blocks: EvaluationCache | undefi
   const state = { ...current, slots, kept: retainedWith(current.kept, records) };
   const unanswered = new Set<number>();
   const found = { records, before: new Map<number, Uint8Array>(), expansions: [], lacking: [], inFlight: [] };
-  return { state, ...found, lackingForLoops: [], deferred: [], longLists: new Map(), unanswered, blocks };
+  return { state, ...found, lackingForLoops: [], deferred: [], consumed: [], longLists: new Map(), unanswered, blocks };
 }
 
 function withCapacity(slots: Slots, count: number): Slots {
@@ -223,10 +227,18 @@ function writeObserved(
   if ('failure' in seen && isEngineFailure(seen.failure)) draft.unanswered.add(record.at);
   else draft.unanswered.delete(record.at);
   const isBrief = context.areFailuresMany === true && 'failure' in seen && record.keep !== undefined;
-  write(draft, isBrief ? { ...record, keep: encodeFailure(briefFailure(decodeFailure(record.keep))) } : record);
+  const brief = isBrief ? { ...record, keep: encodeFailure(briefFailure(decodeFailure(record.keep))) } : record;
+  write(draft, discardingInput(draft, plan, brief));
   const long = trackListLength(plan, draft.state, record);
   if (long !== undefined) draft.longLists.set(long.at, long);
   for (const passedOver of clearedByTask(plan, draft.state, seen, record)) write(draft, passedOver);
+}
+
+function discardingInput(draft: Draft, plan: Plan, record: SlotRecord): SlotRecord {
+  const input = record.slot.state === 'Succeeded' ? resultConsumedBy(plan, draft.state, record.at) : undefined;
+  if (input === undefined) return record;
+  draft.consumed.push(input);
+  return { ...record, discards: { slots: [input], signals: [] } };
 }
 
 /** Overlays the texts of the new records on the texts retained so far. */

@@ -10,7 +10,14 @@ import { missingInputOf, type MissingInput } from '../evaluate/missing-input.ts'
 import { maxFetchesPerEvaluation } from '../evaluate/walk.ts';
 import type { Expansion, SlotRecord } from '../state/advance.ts';
 import { mapInstanceAt } from '../state/map-instance.ts';
-import { endOf, expandedOf, stepMemberOfSlot, type ExpandedMap, type ExpandedMaps } from '../state/expanded-map.ts';
+import {
+  endOf,
+  expandedOf,
+  stepMemberOfSlot,
+  withAppendedMaps,
+  type ExpandedMap,
+  type ExpandedMaps,
+} from '../state/expanded-map.ts';
 import { encodeFailure, engineFailure, type Failure } from '../state/failure.ts';
 import { decodeGroups, Grouping, groupsInOrder } from '../state/item-groups.ts';
 import { literalItems, memberCount } from '../state/items.ts';
@@ -144,8 +151,7 @@ class SlotAllocator {
 
   maps(): ExpandedMaps {
     if (this.expansions.length === 0) return this.#before;
-    const maps = new Map(this.#before);
-    for (const each of this.expansions) maps.set(each.step, expandedOf(each));
+    const maps = withAppendedMaps(this.#before, new Map(this.expansions.map((each) => [each.step, expandedOf(each)])));
     memberCounts.set(maps, this.#members);
     return maps;
   }

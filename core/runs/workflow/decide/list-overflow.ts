@@ -17,6 +17,7 @@ import { abortedSlot, isCancelledOrAborted } from '../state/aborted.ts';
 import { slotCount, slotOf } from '../state/layout.ts';
 import type { RunState } from '../state/run-state.ts';
 import { hasEnded, slotStateAt } from '../state/slots.ts';
+import { retainedLengthOf } from '../state/unfetched-texts.ts';
 
 /** A result list that may have become too long. `at` is its state slot. */
 export interface LongList {
@@ -77,9 +78,7 @@ function lengthOf(plan: Plan, state: RunState, join: PlannedJoin, { step, member
   if (kept === undefined) return 0;
   // The list of a batch loses its two brackets, and gains two characters for the separator.
   const parent = stepAt(plan, stepAt(plan, step).parent);
-  return (
-    (typeof kept === 'number' ? kept : kept.length) + (parent.kind === 'Map' && parent.chunk !== undefined ? 0 : 2)
-  );
+  return retainedLengthOf(kept) + (parent.kind === 'Map' && parent.chunk !== undefined ? 0 : 2);
 }
 
 type View = Pick<RunView, 'plan' | 'state' | 'evaluation'>;

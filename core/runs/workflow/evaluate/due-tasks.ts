@@ -1,14 +1,17 @@
-// Collects the tasks that are ready to be published while a run is evaluated, grouped by routing class (same queue and
-// priority). All are counted, but only the first of each class are listed, so that the list stays short for a wide run.
+// Collects the tasks that are ready to be published while a run is evaluated, and counts them by routing class (same
+// queue and priority). The tasks of a cached block are referred to and not copied, so a pass pays only for those that
+// it lists.
 
 /** Maximum number of due tasks listed for each routing class. The others are listed once these have been sent. */
-const maxListedDue = 1_000;
+export const maxListedDue = 1_000;
 
-/** The due tasks that one evaluation, or one block of it, has found. */
+type VisitDue<T = void> = (slot: number, routingClass: number) => T;
+
+/** The due tasks that one evaluation, or one block of it, has found. It must not grow once it has been read. */
 export class DueTasks {
-  /** The state slots of the listed tasks, in the order in which they were found. */
-  readonly slots: number[] = [];
-  /** The routing class of each state slot in `slots`. */
+  /** State slots and the tasks of blocks, in the order in which they were found. */
+  readonly #entries: (number | DueTasks)[] = [];
+  /** The routing class of each state slot in `#entries`. */
   readonly #routingClasses: number[] = [];
   readonly #counts = new Map<number, number>();
   /**
@@ -17,24 +20,43 @@ export class DueTasks {
    */
   #currentClass = -1;
   #count = 0;
+  #published: ReadonlyMap<number, number> | undefined;
+  #inputLengths: ReadonlyMap<number, number> | undefined;
+
+  get size(): number {
+    let size = 0;
+    for (const count of this.counts().values()) size += count;
+    return size;
+  }
+
+  /** The state slots of the first `maxListedDue` tasks of each routing class. Computed on each use. */
+  get slots(): readonly number[] {
+    const slots: number[] = [];
+    const listed = new Map<number, number>();
+    this.forEach(
+      (routingClass) => (listed.get(routingClass) ?? 0) < maxListedDue,
+      (slot, routingClass) => {
+        slots.push(slot);
+        addTo(listed, routingClass, 1);
+      },
+    );
+    return slots;
+  }
 
   /** Adds a due task. `routingClass` comes from `routingClassOf`. */
   add(routingClass: number, slot: number): void {
     if (routingClass !== this.#currentClass) this.#switchTo(routingClass);
     this.#count += 1;
-    if (this.#count <= maxListedDue) this.#list(routingClass, slot);
+    this.#entries.push(slot);
+    this.#routingClasses.push(routingClass);
   }
 
   /** Appends what another collector found. */
   addAll(other: DueTasks): void {
-    // How many tasks of each class may still be listed. In a wide run, nearly all blocks find the lists full.
-    let free: Map<number, number> | undefined;
-    for (const [routingClass, count] of other.counts()) {
-      if (routingClass !== this.#currentClass) this.#switchTo(routingClass);
-      if (this.#count < maxListedDue) (free ??= new Map()).set(routingClass, maxListedDue - this.#count);
-      this.#count += count;
-    }
-    if (free !== undefined) this.#listFrom(other, free);
+    this.#switchTo(-1);
+    for (const [routingClass, count] of other.counts()) addTo(this.#counts, routingClass, count);
+    this.#entries.push(other);
+    this.#routingClasses.push(-1);
   }
 
   /** The number of due tasks, by routing class. */
@@ -43,24 +65,39 @@ export class DueTasks {
     return this.#counts;
   }
 
-  #listFrom(other: DueTasks, free: Map<number, number>): void {
-    if (other.#counts.size === 1) {
-      const [count] = free.values();
-      this.slots.push(...other.slots.slice(0, count));
-      this.#routingClasses.push(...other.#routingClasses.slice(0, count));
-      return;
-    }
-    for (const [index, slot] of other.slots.entries()) {
-      const routingClass = other.#routingClasses[index] ?? -1;
-      const remaining = free.get(routingClass) ?? 0;
-      if (remaining > 0) this.#list(routingClass, slot);
-      free.set(routingClass, remaining - 1);
+  /** The tasks that remain due. `published` has the routing class of each published one, by its state slot. */
+  without(published: ReadonlyMap<number, number>): DueTasks {
+    const rest = new DueTasks();
+    if (this.size <= published.size) return rest;
+    rest.addAll(this);
+    rest.#published = published;
+    for (const routingClass of published.values()) addTo(rest.#counts, routingClass, -1);
+    return rest;
+  }
+
+  /** Visits the tasks of the wanted classes in pre-order. `isWanted` is asked anew for each, so a visit can end a class. */
+  forEach(isWanted: (routingClass: number) => boolean, visit: VisitDue): void {
+    if (!this.counts().keys().some(isWanted)) return;
+    const published = this.#published;
+    const visitUnpublished: VisitDue =
+      published === undefined ? visit : (slot, routingClass) => published.has(slot) || visit(slot, routingClass);
+    for (const [index, entry] of this.#entries.entries()) {
+      const routingClass = this.#routingClasses[index] ?? -1;
+      if (typeof entry !== 'number') entry.forEach(isWanted, visitUnpublished);
+      else if (isWanted(routingClass)) visit(entry, routingClass);
     }
   }
 
-  #list(routingClass: number, slot: number): void {
-    this.slots.push(slot);
-    this.#routingClasses.push(routingClass);
+  /** The total length of the tasks' inputs, by routing class. Each block asks `lengthOf` once, and keeps its sums. */
+  inputLengths(lengthOf: VisitDue<number>): ReadonlyMap<number, number> {
+    if (this.#inputLengths !== undefined) return this.#inputLengths;
+    const sums = new Map<number, number>();
+    for (const [index, entry] of this.#entries.entries()) {
+      const routingClass = this.#routingClasses[index] ?? -1;
+      if (typeof entry === 'number') addTo(sums, routingClass, lengthOf(entry, routingClass));
+      else for (const [ofBlock, length] of entry.inputLengths(lengthOf)) addTo(sums, ofBlock, length);
+    }
+    return (this.#inputLengths = sums);
   }
 
   #switchTo(routingClass: number): void {
@@ -68,4 +105,8 @@ export class DueTasks {
     this.#currentClass = routingClass;
     this.#count = this.#counts.get(routingClass) ?? 0;
   }
+}
+
+function addTo(sums: Map<number, number>, key: number, amount: number): void {
+  sums.set(key, (sums.get(key) ?? 0) + amount);
 }

@@ -94,7 +94,7 @@ export function evaluate(plan: Plan, state: RunState, context: EvaluationContext
   }
   const stage = finished ? 'Ended' : rootEnded ? 'Finalizing' : 'Running';
   const { states, due, changes, toExpand, runAgain, fetch, nextDueTicks } = walk;
-  const found = { states, due: due.slots, dueCounts: due.counts(), changes, toExpand, runAgain, fetch, nextDueTicks };
+  const found = { states, due, changes, toExpand, runAgain, fetch, nextDueTicks };
   return walk.stopping === 0 ? { ...found, stage } : { ...found, stage, isStopping: true };
 }
 

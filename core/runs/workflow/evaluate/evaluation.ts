@@ -4,6 +4,7 @@ import type { PlanStep } from '#core/runs/canvas/plan.ts';
 import type { SlotRecord } from '#core/runs/workflow/state/advance.ts';
 import type { Pass } from '#core/runs/workflow/state/passes.ts';
 import type { EvaluationCache } from './evaluation-cache.ts';
+import type { DueTasks } from './due-tasks.ts';
 import type { ElementState } from './element-state.ts';
 import type { StepMember } from '../state/expanded-map.ts';
 import type { UnfetchedTexts } from '../state/unfetched-texts.ts';
@@ -41,13 +42,8 @@ export type Change =
 export interface Evaluation {
   /** The state of each element by state slot, composites and handlers included. */
   readonly states: readonly ElementState[];
-  /**
-   * State slots of tasks that may be published now, in pre-order. Of each routing class (see `routingClassOf`), only
-   * the first `maxListedDue` are listed.
-   */
-  readonly due: readonly number[];
-  /** The number of all due tasks, by routing class. */
-  readonly dueCounts: ReadonlyMap<number, number>;
+  /** The tasks that may be published now, in pre-order. */
+  readonly due: DueTasks;
   readonly changes: readonly Change[];
   /** State slots of maps that are ready to be expanded into their members. */
   readonly toExpand: readonly number[];

@@ -99,7 +99,7 @@ function blockAt(walk: EvaluationWalk, within: BlockLevel, range: MemberRange): 
     abortedStep: walk.abortedStep,
     stopping: blockWalk.stopping,
     permits,
-    ...(blockWalk.due.slots.length === 0 ? {} : { due: blockWalk.due }),
+    ...(blockWalk.due.size === 0 ? {} : { due: blockWalk.due }),
   };
   if (pendingWorkOf(walk) === unfinished && !hasReachedLimit(walk)) cache.store(from, to, block);
   else cache.delete(from);

@@ -4,6 +4,7 @@
 import { type Plan, stepAt } from '#core/runs/canvas/plan.ts';
 import { stepMemberOfSlot } from '#core/runs/workflow/state/expanded-map.ts';
 import { distanceFromCurrentPass } from '#core/runs/workflow/state/passes.ts';
+import { mayBeConsumed } from '../state/consumed-results.ts';
 import type { StoredRun } from '../state/advance.ts';
 import { forEachTaskSlot } from '../state/layout.ts';
 import { repairDraftOf, resetTasksWithMissingResults, type RepairDraft } from './repair.ts';
@@ -62,8 +63,9 @@ function restoreResults(plan: Plan, draft: RepairDraft, remembered: StoredRun): 
   return count;
 }
 
-/** A loop deletes what its earlier passes retained, except for the input of the current one. */
+/** A large map deletes used results, and a loop what its earlier passes retained, except for the current input. */
 function mayBeDiscarded(plan: Plan, draft: RepairDraft, at: number): boolean {
+  if (mayBeConsumed(plan, draft, at)) return true;
   if (plan.hasLoops !== true) return false;
   const { step, member } = stepMemberOfSlot(draft.maps, at);
   const isTest = stepAt(plan, step).kind === 'LoopTest';

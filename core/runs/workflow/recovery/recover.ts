@@ -86,8 +86,8 @@ export function recoverFromStatus(plan: Plan, from: StatusRecoveryInput): Recove
 function countDue(plan: Plan, { head, slots, kept, maps }: StoredRun, nowTicks: number): number {
   const { cancelled, begunAtMs } = head;
   const state: RunState = { slots, kept, maps, cancelled, begunAtMs, items: new Map(), admitted: new Set() };
-  const { dueCounts } = evaluate(plan, state, { nowTicks, judge: () => 'Holds' });
-  return [...dueCounts.values()].reduce((sum, each) => sum + each, 0);
+  const { due } = evaluate(plan, state, { nowTicks, judge: () => 'Holds' });
+  return due.size;
 }
 
 function knownFromStatus(plan: Plan, from: StatusRecoveryInput): StoredRun | undefined {

@@ -75,7 +75,7 @@ export interface SlotRecord {
   readonly at: number;
   readonly slot: Slot;
   readonly keep?: JsonText;
-  /** What an earlier pass of a loop has left. It is deleted after all records are applied. */
+  /** What an earlier pass of a loop has left, or the input of this task. It is deleted after all records are applied. */
   readonly discards?: Discards;
 }
 

@@ -72,6 +72,26 @@ function indexOf(maps: ExpandedMaps): MapIndex {
   return index;
 }
 
+/**
+ * Adds maps whose members follow all existing state slots, in this order. It extends the index, because sorting
+ * thousands of inner maps anew for each expansion would take longer than the rest of the pass.
+ */
+export function withAppendedMaps(before: ExpandedMaps, added: ExpandedMaps): ExpandedMaps {
+  const maps = new Map(before);
+  for (const [slot, expanded] of added) maps.set(slot, expanded);
+  if (before.size === 0 || maps.size < before.size + added.size) return maps;
+  const { slots, bases, outermost, end } = indexOf(before);
+  const all = [...added].map(([map, expanded]) => ({ map, expanded }));
+  indexes.set(maps, {
+    size: maps.size,
+    slots: slots.concat(all.map(({ map }) => map)),
+    bases: bases.concat(all.map(({ expanded }) => expanded.base)),
+    outermost: outermost.concat(all.filter(({ map }) => map < (bases[0] ?? 0))),
+    end: Math.max(end, endOf(all.at(-1)?.expanded)),
+  });
+  return maps;
+}
+
 /** The state slot after those of a map's members. */
 export function endOf(expanded: ExpandedMap | undefined): number {
   return expanded === undefined ? 0 : expanded.base + expanded.count * expanded.width;

@@ -33,3 +33,8 @@ export function requireText(found: TextOrUnfetched): JsonText {
   if (typeof found === 'string') return found;
   throw new TextsLeft(found);
 }
+
+/** The length of a retained text, whether or not it was fetched. 0 if there is none. */
+export function retainedLengthOf(text: RetainedText = 0): number {
+  return typeof text === 'number' ? text : text.length;
+}

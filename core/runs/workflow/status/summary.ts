@@ -124,7 +124,7 @@ export function summarise(run: RunIdentity, view: RunDisplayView, reports: Repor
     failed: tally.failed,
     succeeded: tally.succeeded,
     passedOver: tally.passedOver,
-    held: [...evaluation.dueCounts.values()].reduce((sum, each) => sum + each, 0),
+    held: evaluation.due.size,
     ...(first === undefined ? {} : { step: others === 0 ? first : `${first} +${others}` }),
     steps: stepRowsOf(run, view, reports),
     failures: [...tally.aborted, ...tally.failures]

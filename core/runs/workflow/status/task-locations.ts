@@ -90,7 +90,7 @@ function firstDueOf({ plan, state, evaluation }: RunView, map: number): number |
   const step = stepAt(plan, stepMemberOfSlot(state.maps, map).step);
   if (step.kind !== 'Map' || !hasInnerMaps(state.maps)) return state.maps.get(map)?.base;
   const isWithin = (index: number): boolean => index > step.index && index <= step.index + step.width;
-  return evaluation.due.find((at) => isWithin(stepMemberOfSlot(state.maps, at).step));
+  return evaluation.due.slots.find((at) => isWithin(stepMemberOfSlot(state.maps, at).step));
 }
 
 /**

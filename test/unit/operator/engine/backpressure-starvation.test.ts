@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { DueAttempt } from '#operator/engine/backpressure/due-attempts.ts';
+import type { DueAttempt, DueAttempts } from '#operator/engine/backpressure/due-attempts.ts';
 import { RunPermits } from '#operator/engine/backpressure/run-permits.ts';
 import { defaultPriority, Backpressure } from '#operator/engine/backpressure/backpressure.ts';
 import { ManualClock, settle } from '../../../support/fixtures/manual-clock.ts';
@@ -80,9 +80,13 @@ test('a small workflow run may have only one unfinished task at a time that was 
   window.setInFlight('wide', new Map([[queue, 15]]));
   const run = new RunPermits('small', window);
   const goesFirst = (at: number): boolean => {
-    const attempts = [{ at, route: { queue }, priority: defaultPriority } as DueAttempt];
+    const attempt = { at, route: { queue }, priority: defaultPriority } as DueAttempt;
+    const list: DueAttempts['list'] = (budgetOf) => {
+      budgetOf({ ...attempt, count: 1 })!.left -= 1;
+      return [attempt];
+    };
     const counts = new Map([[queue, new Map([[defaultPriority, 1]])]]);
-    return run.granted({ counts, attempts, stranded: [] }, 1)[0]!.goesFirst === true;
+    return run.granted({ counts, list }, 1)[0]!.goesFirst === true;
   };
   const end = (at: number): void => run.releaseEnded({ landed: [at], unanswered: new Set() }, () => queue);
   expect([goesFirst(0), goesFirst(1)]).toEqual([true, false]);

@@ -51,8 +51,8 @@ test("after tasks are published, a run's incrementally updated counts of tasks t
   const retried = [1, 2].map((at) => ({ ...push(at, 'm'), slot: slot('Published', { attempt: 1 }) }));
   const publishes = [...retried, { ...push(4, 'm'), slot: slot('Published') }];
   memory.settle(request(7, 4, { publishes }), 5);
-  const { due, dueCounts } = memory.view.evaluation;
-  expect(due).toEqual([3, 5, 6]);
-  expect(dueCounts).toEqual(memoryOf(memory.known).view.evaluation.dueCounts);
-  expect([...dueCounts.values()]).toEqual([1, 2]);
+  const { due } = memory.view.evaluation;
+  expect(due.slots).toEqual([3, 5, 6]);
+  expect(due.counts()).toEqual(memoryOf(memory.known).view.evaluation.due.counts());
+  expect([...due.counts().values()]).toEqual([1, 2]);
 });
