@@ -75,6 +75,7 @@ class ObjectStore(ValueStore):
             for read, (start, end) in zip(reads, bounds):
                 if not read.exception():  # Later ranges arrive meanwhile.
                     digest.update(buffer[start:end])
+            threads.shutdown()  # With gevent, no other native thread could join them at exit.
         finally:
             self._ranges.remove(count)
             threads.shutdown(wait=False)  # A time limit does not wait for the store.
