@@ -8,8 +8,8 @@ import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.
 import { serveRemoteControl } from '../control/dispatch-control.ts';
 import type { TaskInfo } from '../tasks/task-options.ts';
 import type { TaskInfos } from './runners/call-runner.ts';
-import { HOLD_MS, Overlap } from './batching/overlap.ts';
-import { WaitingBatches, type DueBatch, type WaitingCall } from './batching/waiting-batches.ts';
+import { Overlap } from './batching/overlap.ts';
+import { HOLD_MS, WaitingBatches, type DueBatch, type WaitingCall } from './batching/waiting-batches.ts';
 import { MAX_CLAIM_SIZE, claimSizeFor } from './intake/claim-size.ts';
 import { DelayBuffer, delayedLimits } from './intake/delay-buffer.ts';
 import { EtaScheduler, type EtaMessage } from './intake/eta-scheduler.ts';

@@ -11,10 +11,8 @@ import { decodeValue } from '../../tasks/values/typed-value.ts';
 import { ValueReader } from '../../tasks/values/value-reader.ts';
 import type { RequestValues, ValueRequest, ValueResponse } from '../../tasks/values/value-request.ts';
 import type { TaskExecution } from '../task-execution.ts';
-import type { DueBatch } from './waiting-batches.ts';
+import { HOLD_MS, type DueBatch } from './waiting-batches.ts';
 
-/** A message that has waited this long for a slot returns to its queue. A batch is short if the one before took less. */
-export const HOLD_MS = 1_000;
 /** The most that is fetched ahead, and the largest result that is stored without a slot. */
 const MAX_BYTES = 64 * 1024 * 1024;
 

@@ -12,7 +12,7 @@ import type { CallRunner, CallSupport, RunsBatch } from '../runners/call-runner.
 import { TaskExecution } from '../task-execution.ts';
 import type { EndedCalls } from '../throttled-calls.ts';
 import type { WorkerPorts } from '../worker-ports.ts';
-import { HOLD_MS } from './overlap.ts';
+import { HOLD_MS } from './waiting-batches.ts';
 
 interface Member {
   readonly call: TaskCall;

@@ -5,8 +5,10 @@ import type { AttemptBatch } from '#core/tasks/attempts/attempt-event.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { WorkerPorts } from '../worker-ports.ts';
 import { batchKeyOf } from './batch-key.ts';
-import { HOLD_MS } from './overlap.ts';
 import { SizeLimits } from './size-limits.ts';
+
+/** A message that has waited this long for a slot returns to its queue. A batch is short if the one before took less. */
+export const HOLD_MS = 1_000;
 
 export interface WaitingCall {
   readonly delivery: Delivery;
