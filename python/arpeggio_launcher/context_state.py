@@ -66,10 +66,13 @@ class ContextState(dict):  # type: ignore[type-arg]
         return dict, ()
 
 
+_UNCHANGED = ContextState()
+
+
 def read_state(request: Context | None) -> ContextState:
     """Adds nothing to the request. To change a field, use `edit_state`."""
     state = getattr(request, 'arpeggio_context_state', None)
-    return state if isinstance(state, ContextState) else ContextState()
+    return state if isinstance(state, ContextState) else _UNCHANGED
 
 
 def edit_state(request: Context) -> ContextState:

@@ -119,7 +119,7 @@ class Record:
     def _due_now(self) -> Iterable[Attempt]:
         now = cluster_clock.now_ms() / 1000
         for attempt in self._running.copy():
-            if attempt.is_due(now):
+            if (attempt.step or attempt.replaced_step) and attempt.is_due(now):
                 attempt.reported_at = now
                 yield attempt
 

@@ -7,7 +7,6 @@ see a value or an exception. Of other tasks, only `async def` hooks are wrapped.
 from __future__ import annotations
 
 import asyncio
-import contextlib
 import functools
 import inspect
 from typing import Any, Callable, Coroutine, Iterator, Optional
@@ -94,12 +93,11 @@ def run_coroutine(task: Task | None, coroutine: Coroutine[Any, Any, Any], wait: 
     scope = call.owner.scope
     scope.has_outcome |= role in AFTER_OUTCOME
     try:
-        with own_query_thread(task.app if task else current_app), call.owner.calling(
-            call
-        ), _soft_limit_outside_groups():
+        with own_query_thread(task.app if task else current_app), call.owner.calling(call):
             return wait(task, call)
-    except Ignore:
-        scope.is_ignored = True
+    except Exception as error:
+        scope.is_ignored |= isinstance(error, Ignore)
+        _raise_if_soft_limit(error)
         raise
     finally:
         if role == 'run':
@@ -107,22 +105,21 @@ def run_coroutine(task: Task | None, coroutine: Coroutine[Any, Any, Any], wait: 
 
 
 async def _exit_task_group(exit_group: Callable[..., Any], *args: Any) -> Any:
-    with _soft_limit_outside_groups() if is_within_coroutine_task() else contextlib.nullcontext():
-        return await exit_group(*args)
-
-
-@contextlib.contextmanager
-def _soft_limit_outside_groups() -> Iterator[None]:
-    """A task group may wrap the soft limit in an ExceptionGroup, which `except` and `autoretry_for` would not match."""
     try:
-        yield
+        return await exit_group(*args)
     except Exception as error:
-        only: BaseException = error
-        while type(only).__name__ == 'ExceptionGroup' and len(getattr(only, 'exceptions', ())) == 1:
-            only = only.exceptions[0]  # type: ignore[attr-defined]
-        if only is not error and isinstance(only, SoftTimeLimitExceeded):
-            raise SoftTimeLimitExceeded().with_traceback(only.__traceback__) from None
+        if is_within_coroutine_task():
+            _raise_if_soft_limit(error)
         raise
+
+
+def _raise_if_soft_limit(error: BaseException) -> None:
+    """A task group may wrap the soft limit in an ExceptionGroup, which `except` and `autoretry_for` would not match."""
+    only = error
+    while type(only).__name__ == 'ExceptionGroup' and len(getattr(only, 'exceptions', ())) == 1:
+        only = only.exceptions[0]  # type: ignore[attr-defined]
+    if only is not error and isinstance(only, SoftTimeLimitExceeded):
+        raise SoftTimeLimitExceeded().with_traceback(only.__traceback__) from None
 
 
 def _async_hooks_of(task: Task) -> list[str]:

@@ -11,7 +11,7 @@ from celery.worker import state
 from celery.worker.request import Request
 
 from ..consuming.call_state import state_of
-from ..consuming.running_tasks import is_merged, running_requests
+from ..consuming.running_tasks import is_merged, running_requests, snapshot_of
 
 
 class WorkDone:
@@ -24,29 +24,23 @@ class WorkDone:
 
     def count_end(self, request: Request) -> None:
         if request in state.active_requests and not is_merged(request):
+            call = state_of(request)
+            seconds = _seconds_since_start(request) / call.batch_size
             self._ended += 1
-            seconds = _seconds_of(request)
             self._seconds += seconds
-            if _may_share_slot(request):
-                self._shared_seconds += seconds * (state_of(request).batch_size - 1)
+            if call.batch_key is not None:
+                self._shared_seconds += seconds * (call.batch_size - 1)
 
     def totals(self) -> dict[str, int]:
-        active = [each for each in list(state.active_requests) if not is_merged(each)]
-        seconds = self._seconds + sum(map(_seconds_of, active))
-        running = sum(not (is_merged(each) or _follows_in_batch(each)) for each in running_requests())
+        """The calls of a batch share its time, and those of a `BatchTask` its slot."""
+        calls = [(each, state_of(each)) for each in running_requests() if not is_merged(each)]
+        active = set(snapshot_of(state.active_requests))
+        seconds = self._seconds + sum(_seconds_since_start(x) / call.batch_size for x, call in calls if x in active)
+        running = sum(call.batch_key is None or not call.batch_index for _, call in calls)
         shared = {'sharedMs': round(self._shared_seconds * 1000)} if self._shared_seconds else {}
         return {'ended': self._ended, 'workedMs': round(seconds * 1000), 'running': running, **shared}
 
 
-def _may_share_slot(request: Request) -> bool:
-    return state_of(request).batch_key is not None
-
-
-def _follows_in_batch(request: Request) -> bool:
-    return _may_share_slot(request) and state_of(request).batch_index > 0
-
-
-def _seconds_of(request: Request) -> float:
-    """A task that never began has no start. The calls of a batch share its time."""
-    seconds = max(0.0, time.time() - float(request.time_start)) if request.time_start else 0.0
-    return seconds / state_of(request).batch_size
+def _seconds_since_start(request: Request) -> float:
+    """A task that never began has no start."""
+    return max(0.0, time.time() - float(request.time_start)) if request.time_start else 0.0
