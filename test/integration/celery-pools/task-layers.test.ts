@@ -47,7 +47,7 @@ function expectedIn(pool: Pool, broker: Broker): Record<string, string> {
       pool === 'asyncio' ? inThread(`prepared_sending ${inThread('prepared_sending')}`) : 'prepared_sending',
       broker === 'Redis' ? 'retrying_publisher' : 'retrying_publisher alarms retrying_publisher',
     ].join(' '),
-    storing: `late_writes step_endings ignored_results ${inThread('late_writes')} client_ids refused_results one_trip_results`,
+    storing: `late_writes step_endings ignored_results ${inThread('late_writes')} base_classes client_ids refused_results one_trip_results`,
   };
 }
 
