@@ -17,9 +17,9 @@ export interface RayPeer {
   stop(): Promise<void>;
 }
 
-/** Ray has no build for Python 3.15. */
+/** Ray has no build for Python 3.15, and imports `typing_extensions` without requiring it. */
 export function installRay(): Promise<string> {
-  return pythonWith(['ray[data]==2.61.0'], '3.14');
+  return pythonWith(['ray[data]==2.61.0', 'typing_extensions==4.16.0'], '3.14');
 }
 
 export async function startRayPeer(options: BenchOptions): Promise<RayPeer> {
