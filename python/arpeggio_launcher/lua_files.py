@@ -1,11 +1,12 @@
-"""Assembles the `.lua` files that the launcher shares with the operator, as `scripts/generated/lua-scripts.ts` does."""
+"""Assembles the `.lua` files that the launcher shares with the operator, as `scripts/generated/lua-scripts.ts` does.
 
-from __future__ import annotations
+`__main__.py` imports it before it checks the version of Python, so it also runs on Python 3.6.
+"""
 
 import os
 import posixpath
 import re
-from typing import Any, Mapping
+from typing import Any, Dict, Mapping
 
 INCLUDE = re.compile(r'^--include (.+)\n', re.MULTILINE)
 CONSTANT = re.compile(r'\b[A-Z_]{4,}\b')
@@ -15,7 +16,7 @@ class LuaFiles:
     def __init__(self, constants: Mapping[str, str]) -> None:
         """The names of `constants` are replaced wherever a script has them, also inside strings."""
         self._constants = constants
-        self._texts: dict[str, str] = {}
+        self._texts: Dict[str, str] = {}
 
     def script(self, path: str) -> str:
         """`path` is relative to the root of the repository."""
