@@ -30,7 +30,7 @@ export function stepOfTaskId(taskId: string, { given }: TaskLogFilter): number |
 }
 
 /** Matches what may be a task id in an app's own format: the `id` of `task[id]`, and any UUID. */
-const idPattern = /(?<=\w\[)[^[\]]+(?=\])|[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
+const idPatterns = [/(?<=\w\[)[^[\]]+(?=\])/g, /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g];
 
 /** TypeScript workers write pino's numbers. Its `trace` counts as `debug`, and `fatal` as `error`. */
 const levels: Readonly<Record<string, LogEntry['level']>> = {
@@ -57,7 +57,9 @@ export class TaskLogSelector {
   read(line: string): TaskLogLine | undefined {
     const space = line.indexOf(' ');
     const [at, text] = space === -1 ? ['', line] : [line.slice(0, space), line.slice(space + 1)];
-    this.#message = messageOfLine(text, this.#message, () => text.match(idPattern)?.find((id) => this.#isOfRun(id)));
+    this.#message = messageOfLine(text, this.#message, () =>
+      idPatterns.flatMap((each) => text.match(each) ?? []).find((id) => this.#isOfRun(id)),
+    );
     const taskId = this.#isOfRun(this.#message.taskId ?? '') ? this.#message.taskId : undefined;
     if (!this.#isSelected(taskId)) return undefined;
     return { at, pod: this.#pod, text, ...(taskId === undefined ? {} : { taskId }), entry: entryOf(text, this.#pod) };

@@ -18,7 +18,7 @@ const header = /^\[[^\]]*: [A-Z]+\/(?:(ForkPoolWorker-\d+)|[^\]]+)\] /;
  * Celery starts a message with the task's name and id. An id later in the line is part of an argument, a result or an
  * error.
  */
-const celeryTaskPattern = /^(?:Task |(?:Hard|Soft) time limit \S+ exceeded for )?[^\s[]+\[([^[\]]+)\](?::| |$)/;
+const celeryTaskPattern = /^(?:Task |(?:Hard|Soft) time limit \S+ exceeded for )?[^\s[]+\[([^[\],]+)\](?::| |$)/;
 const taskEndPattern = /^\S+ [^\]]*\] Task \S+ (succeeded in|raised|retry:|ignored|rejected)/;
 const infoLevelPattern = /\] Task \S+ (received|succeeded in)/;
 
@@ -31,16 +31,22 @@ export function messageOfLine(
   last: Message | undefined,
   findId: (line: string) => string | undefined,
 ): Message {
-  // A JSON line is a complete message. Plain text after it, such as from `console.log`, may come from any task.
-  const mayContinue = last !== undefined && !startsLogRecord(line) && !last.firstLine.startsWith('{');
-  if (mayContinue && (last.isNamed || (findId(line) ?? last.taskId) === last.taskId)) return last;
+  const found = findId(line);
+  if (last !== undefined && continues(last, line, found)) return last;
   const named = startsLogRecord(line) ? namedTaskOf(line) : undefined;
   return {
     firstLine: line,
     process: header.exec(line)?.[1],
-    taskId: named ?? findId(line),
+    taskId: named ?? found,
     isNamed: named !== undefined,
   };
+}
+
+function continues({ firstLine, taskId, isNamed }: Message, line: string, found: string | undefined): boolean {
+  // A JSON line is a complete message. Plain text after it, such as from `console.log`, may come from any task.
+  if (startsLogRecord(line) || firstLine.startsWith('{')) return false;
+  // A traceback may quote another id. The launcher's own lines have no header, and name their task as `task[id]`.
+  return found === undefined || found === taskId || (isNamed && !line.includes(`[${found}]`));
 }
 
 /** Outside a task, Celery's formatter gives `???` as the id. */

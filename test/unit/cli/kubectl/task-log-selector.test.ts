@@ -59,6 +59,16 @@ describe('the worker log lines that `kubectl arpeggio logs` shows for a run', ()
     expect(said.map((line) => line?.entry.level)).toEqual(['error', 'info', 'info', undefined, undefined]);
   });
 
+  test.each([
+    `shop.load[${idOf(1)}] is killed, because it did not stop after a cancel or its timeLimit`,
+    `[2026-12-23 08:00:01,000: INFO/MainProcess] Task shop.load[${idOf(1)}, ${idOf(3)}] succeeded in 1s, in one batch`,
+    `2026-12-23 08:00:01 INFO shop[task=${idOf(1)}] read it`,
+  ])('include this line, although it follows one of another task: %s', (line) => {
+    const lines = new TaskLogSelector('shop-1', { run });
+    lines.read(`${at} [2026-12-23 08:00:00,123: INFO/MainProcess] Task shop.other[${idOf(2)}] received`);
+    expect(lines.read(`${at} ${line}`)?.taskId).toBe(idOf(1));
+  });
+
   test("can be limited to one step or one attempt, or widened to the pod's whole log", () => {
     const of = (wanted: object): readonly boolean[] => {
       const lines = new TaskLogSelector('cpu-1', { run, ...wanted });
