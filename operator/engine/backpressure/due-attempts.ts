@@ -79,7 +79,14 @@ export function dueAttemptsOf(view: RunView, context: DueAttemptsContext): DueAt
     else unrouted.set(routingClass, route);
   }
   const withheld = withholdNewItems(view, classes, publishCapacityOf);
-  if (maxParallel !== undefined) limitMembers(due, classes, maxParallel - membersInFlight(view));
+  if (maxParallel !== undefined) {
+    let left = limitMembers(due, classes, maxParallel - membersInFlight(view));
+    // Pools must not scale for more tasks than the run may have in flight.
+    for (const [queue, count] of withheld) {
+      withheld.set(queue, Math.min(count, left));
+      left -= Math.min(count, left);
+    }
+  }
   const counts = new Map<string, Map<number, number>>();
   for (const { route, priority, count } of classes.values()) {
     if (count === 0) continue;
@@ -90,10 +97,14 @@ export function dueAttemptsOf(view: RunView, context: DueAttemptsContext): DueAt
   return { counts, withheld, list, ...findUnrouted(view, due, unrouted) };
 }
 
-/** Enforces the run's `maxParallel`: only the first `permits` tasks of the canvas count. Handlers are always allowed. */
-function limitMembers(due: DueTasks, classes: ReadonlyMap<number, DueClass>, permits: number): void {
+/**
+ * Enforces the run's `maxParallel`: only the first `permits` tasks of the canvas count. Handlers are always allowed.
+ * Returns how many permits are left.
+ */
+function limitMembers(due: DueTasks, classes: ReadonlyMap<number, DueClass>, permits: number): number {
   const members = [...classes].filter(([, { step }]) => step.role === 'Member');
-  if (members.reduce((sum, [, { count }]) => sum + count, 0) <= permits) return;
+  const total = members.reduce((sum, [, { count }]) => sum + count, 0);
+  if (total <= permits) return permits - total;
   const counts = new Map(members.map(([routingClass, { count }]) => [routingClass, { count, taken: 0 }]));
   let left = Math.max(0, permits);
   const isWanted = (routingClass: number): boolean => {
@@ -111,6 +122,7 @@ function limitMembers(due: DueTasks, classes: ReadonlyMap<number, DueClass>, per
     dueClass.count = taken + unlisted;
     left -= unlisted;
   }
+  return 0;
 }
 
 function listAttempts(

@@ -1,8 +1,9 @@
-// Keeps a fast stage of a map from filling Redis with results that wait for a slow one: while too many wait, the map
-// starts new items only as fast as the slow stage takes them.
+// Keeps a fast stage of a map from filling Redis with results that wait for a slow one: while too many wait, the
+// earlier stages start items only as fast as the slow stage takes them.
 import { limits } from '#core/base/limits.ts';
 import {
   enclosingMapsOf,
+  itemMapOf,
   listInputOf,
   stepAt,
   type Plan,
@@ -32,17 +33,14 @@ export interface DueClass {
   count: number;
 }
 
-/** The results that due tasks of a map's later stages will get. */
-interface Waiting {
-  length: number;
-  count: number;
-  /** The queue of the stage for which the most wait, and their length. */
-  slowest: { readonly queue: string; readonly length: number };
+/** The results that the due tasks of one stage of a map will get. */
+interface Waiting extends DueClass {
+  readonly length: number;
 }
 
 /**
- * Lowers the counts of the classes that start items. Each waiting result beyond the bound takes the place of one
- * message of the first stage. Stopping that stage altogether would leave the slow one idle until it has restarted.
+ * Lowers the counts of the stages after which too many results wait. Each result beyond the bound takes the place of
+ * one message of such a stage. Stopping it altogether would leave the slow one idle until it has restarted.
  *
  * Returns how many items are withheld, by the queue of the slow stage, so that its pools scale for them.
  */
@@ -50,20 +48,47 @@ export function withholdNewItems(
   view: RunView,
   classes: ReadonlyMap<number, DueClass>,
   publishCapacityOf: (queue: string) => number,
-): ReadonlyMap<string, number> {
+): Map<string, number> {
+  const { plan } = view;
   const withheld = new Map<string, number>();
-  const starting = [...classes.values()].filter(({ step }) => step.input.from === 'Item');
-  if (starting.length === 0 || classes.size === 1 || view.plan.sent !== undefined) return withheld;
-  const waitingByMap = waitingResultsOf(view, classes);
-  for (const first of starting) {
-    const waiting = waitingByMap.get(mapStartedBy(first.step));
-    if (waiting === undefined || waiting.length <= limits.waitingResultBytes) continue;
-    const excess = Math.ceil(waiting.count * (1 - limits.waitingResultBytes / waiting.length));
-    const allowed = Math.min(first.count, Math.max(0, publishCapacityOf(first.route.queue) - excess));
-    withheld.set(waiting.slowest.queue, (withheld.get(waiting.slowest.queue) ?? 0) + first.count - allowed);
-    first.count = allowed;
+  const stages = [...classes.values()].filter(({ step }) => step.role === 'Member' && itemMapOf(plan, step));
+  if (stages.length === 0 || classes.size === 1 || plan.sent !== undefined) return withheld;
+  const allWaiting = waitingResultsOf(view, classes);
+  if (sumOf(allWaiting, 'length') <= limits.waitingResultBytes) return withheld;
+  // The members of a group have the same input, and so are withheld for the same items.
+  const countsByInput = new Map<string, number>();
+  for (const stage of stages) {
+    const waiting = allWaiting.filter(({ step }) => isLaterStage(plan, step, stage.step));
+    const length = sumOf(waiting, 'length');
+    if (length <= limits.waitingResultBytes) continue;
+    const excess = Math.ceil(sumOf(waiting, 'count') * (1 - limits.waitingResultBytes / length));
+    const allowed = Math.min(stage.count, Math.max(0, publishCapacityOf(stage.route.queue) - excess));
+    const { queue } = waiting.reduce((most, each) => (each.length > most.length ? each : most)).route;
+    const input = JSON.stringify([queue, stage.step.input]);
+    const counted = countsByInput.get(input) ?? 0;
+    const added = Math.max(0, stage.count - allowed - counted);
+    countsByInput.set(input, counted + added);
+    withheld.set(queue, (withheld.get(queue) ?? 0) + added);
+    stage.count = allowed;
   }
   return withheld;
+}
+
+function sumOf(waiting: readonly Waiting[], field: 'length' | 'count'): number {
+  return waiting.reduce((sum, each) => sum + each[field], 0);
+}
+
+/** Whether an item gets to `later` after `step`. This order has no cycle, so the last stage is never withheld. */
+function isLaterStage(plan: Plan, later: TaskStep, step: TaskStep): boolean {
+  const map = mapStartedBy(step);
+  if (map !== mapStartedBy(later) && enclosingMapsOf(plan, later).some(({ index }) => index === map)) return true;
+  if (later.index <= step.index) return false;
+  // Steps are in pre-order, so this finds the innermost element that contains both.
+  let branch: PlanStep = later;
+  while (branch.parent > step.index) branch = stepAt(plan, branch.parent);
+  const common = plan.steps[branch.parent];
+  if (common === undefined || itemMapOf(plan, common) === undefined) return false;
+  return common.kind === 'Chain' || (common.kind === 'Chord' && common.body === branch.index);
 }
 
 /** The map whose item a task gets. -1 if it gets none. */
@@ -71,8 +96,7 @@ function mapStartedBy({ input }: TaskStep): number {
   return input.from === 'Item' ? input.map : -1;
 }
 
-/** By the step of the map. */
-function waitingResultsOf(view: RunView, classes: ReadonlyMap<number, DueClass>): ReadonlyMap<number, Waiting> {
+function waitingResultsOf(view: RunView, classes: ReadonlyMap<number, DueClass>): readonly Waiting[] {
   const { plan, state, evaluation } = view;
   const alike = routingRepresentativesOf(plan);
   const lengths = evaluation.due.inputLengths((slot, routingClass) => {
@@ -80,18 +104,10 @@ function waitingResultsOf(view: RunView, classes: ReadonlyMap<number, DueClass>)
     const { step, member } = stepMemberOfSlot(state.maps, slot);
     return inputLengthOf(view, stepAt(plan, step).input, member);
   });
-  const byMap = new Map<number, Waiting>();
-  for (const [routingClass, { step, route }] of classes) {
+  return [...classes].flatMap(([routingClass, dueClass]) => {
     const length = lengths.get(routingClass) ?? 0;
-    for (const { index } of length === 0 ? [] : enclosingMapsOf(plan, step)) {
-      if (index === mapStartedBy(step)) continue;
-      const waiting = byMap.getOrInsert(index, { length: 0, count: 0, slowest: { queue: '', length: 0 } });
-      waiting.length += length;
-      waiting.count += evaluation.due.counts().get(routingClass) ?? 0;
-      if (length > waiting.slowest.length) waiting.slowest = { queue: route.queue, length };
-    }
-  }
-  return byMap;
+    return length === 0 ? [] : { ...dueClass, length, count: evaluation.due.counts().get(routingClass) ?? 0 };
+  });
 }
 
 /** Whether the input of a step can come from an earlier stage of a map. */
