@@ -3,6 +3,7 @@
 // revoking and draining.
 import { msOf } from '#core/base/iso-date.ts';
 import { LogicalClock } from '#core/celery/control/logical-clock.ts';
+import { maxDeathsHeader } from '#core/celery/task-message.ts';
 import type { Delivery } from '#io/brokers/broker.ts';
 import type { ControlledWorker, TimeLimits } from '../control/controlled-worker.ts';
 import { serveRemoteControl } from '../control/dispatch-control.ts';
@@ -307,14 +308,16 @@ export class TaskWorker implements ControlledWorker {
     this.#startBatches();
   }
 
-  /** Like `#start`, but a map's batch may wait briefly for its slot. */
+  /** Like `#start`, but one batch of a map may wait briefly for its slot. */
   #startAhead(delivery: Delivery, decision: ReadyMessage): boolean {
+    // If the running batch killed this worker, a waiting step with `escalateTo` would lose an attempt.
+    if (decision.todo === 'Run' && decision.message.headers.has(maxDeathsHeader)) return false;
     if (this.#start(delivery, decision, this.batches.dueCount)) return true;
-    if (decision.todo !== 'Run' || !this.#overlap.allows(delivery, decision.message)) return false;
-    const { tag } = delivery;
+    if (decision.todo !== 'Run' || this.delayed.dueCount > 0) return false;
+    if (!this.#overlap.allows(delivery, decision.message)) return false;
     this.delayed.holdDue({ id: decision.message.id, delivery, dueMs: this.#ports.nowMs() });
     this.runs.fetchAhead(delivery, decision.message);
-    const release = (): readonly Delivery[] => this.delayed.release((held) => held.delivery.tag === tag);
+    const release = (): readonly Delivery[] => this.delayed.release((held) => held.delivery.tag === delivery.tag);
     this.#ports.after(HOLD_MS, () => void requeue(release(), this.#ports));
     return true;
   }

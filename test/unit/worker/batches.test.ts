@@ -132,12 +132,12 @@ describe('a TypeScript worker with a task that has `batchSize`', () => {
 
 describe('while a full and quick batch of single calls runs, a worker with one slot', () => {
   /** The second batch runs until the test ends it. */
-  async function openAtSecondBatch(count: number, { isUnlimited = true, inline = false } = {}) {
+  async function openAtSecondBatch(count: number, { isUnlimited = true, inline = false, later = {} } = {}) {
     const gate = Promise.withResolvers<undefined>();
     const body = (items: number[]) => (items[0] === 4 ? gate.promise.then(() => items) : items);
     const opened = open({ batchSize: 4, inline }, body, { after: () => nothing });
     Object.assign(opened.consumer, { isUnlimited });
-    await opened.send(range(count));
+    await opened.send(range(count), (item) => (item < 8 ? {} : headersOf(later)));
     opened.worker.start();
     await expect.poll(() => opened.runs.length).toBe(2);
     return { ...opened, endBatch: () => gate.resolve(undefined) };
@@ -148,12 +148,20 @@ describe('while a full and quick batch of single calls runs, a worker with one s
     { what: 'leaves a part of a batch in its queue, where it can grow', count: 11, left: 3 },
     { what: 'claims nothing from a queue with limits', count: 16, left: 8, isUnlimited: false },
     { what: 'claims nothing for an inline task', count: 16, left: 8, inline: true },
+    { what: 'holds no step that its death would escalate', count: 16, left: 8, later: { arpeggio_most_deaths: 1 } },
   ])('$what', async ({ count, left, ...options }) => {
     const { broker, endBatch, ends } = await openAtSecondBatch(count, options);
     await settle();
     expect(broker.count('q')).toBe(left);
     endBatch();
     expect(await ends(range(count))).toEqual(range(count));
+  });
+
+  test('holds only one batch of a map', async () => {
+    const { broker, endBatch } = await openAtSecondBatch(16, { later: { arpeggio_batch: 'model' } });
+    await settle();
+    endBatch();
+    expect(broker.count('q')).toBe(7);
   });
 
   test('stores the results of one earlier batch, and drains only when they are stored', async () => {
