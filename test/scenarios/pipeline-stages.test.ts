@@ -41,6 +41,14 @@ describe('the pool of a slow stage', () => {
     expect(pipeline.demandOf('infer')).toBe(200);
   });
 
+  test('no longer scales for the withheld items once the run is stopped', async () => {
+    const pipeline = await new Pipeline().begin(1_000, stages('load', 'infer'));
+    await pipeline.work('load', 200);
+    expect(pipeline.demandOf('infer')).toBe(1_000);
+    pipeline.driver.stop({ reason: 'Deleted', message: '' });
+    expect(pipeline.engine.heldBack()).toEqual(new Map());
+  });
+
   test('scales once for an item that starts with a group', async () => {
     const pipeline = await new Pipeline().begin(1_000, { group: [{ task: 'count' }, stages('load', 'infer')] });
     await pipeline.work('load', 200);

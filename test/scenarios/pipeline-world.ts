@@ -1,4 +1,6 @@
+import { expect } from 'vitest';
 import type { RunDriver } from '#operator/engine/driver/run-driver.ts';
+import type { RunEngine } from '#operator/engine/run-engine.ts';
 import { RunWorld, type Taken } from './run-world.ts';
 
 export const resultBytes = 200_000;
@@ -11,13 +13,15 @@ export class Pipeline {
   readonly ended: Taken[] = [];
   readonly #queues = new Map<string, Taken[]>();
   driver!: RunDriver;
+  engine!: RunEngine;
 
   async begin(range: number, each: object): Promise<this> {
     const { world } = this;
     const { router } = world;
     world.router = (task, queue) => ({ ...router(task, queue), queue: task });
     world.slots = 2;
-    this.driver = await world.begin(await world.engine(), { map: { range, each } });
+    this.engine = await world.engine();
+    this.driver = await world.begin(this.engine, { map: { range, each } });
     return this;
   }
 
@@ -39,10 +43,12 @@ export class Pipeline {
     return this.ended.filter((each) => each.task === task).length;
   }
 
-  /** What the pools of a queue scale for. */
+  /** What the pools of a queue scale for. The stored count stands in for the engine's until that has loaded its runs. */
   demandOf(task: string): number {
     const { uid, run48 } = this.driver.run.key;
-    return this.#queued(task).length + this.world.store.held(uid, run48, task);
+    const held = this.engine.heldBack()?.get(task) ?? 0;
+    expect(this.world.store.held(uid, run48, task)).toBe(held);
+    return this.#queued(task).length + held;
   }
 
   /** The bytes of the run's copies of results, of the results themselves, and of the messages. */

@@ -46,6 +46,8 @@ export class Backpressure {
   readonly #queues = new Map<string, QueueLimiter>();
   readonly #runs = new Map<string, Map<string, RunUsage>>();
   readonly #teams = new Map<string, string>();
+  /** By run and queue: the items of maps that wait to start until that queue has taken earlier results. */
+  readonly #withheld = new Map<string, ReadonlyMap<string, number>>();
   readonly #unnotified = new Set<Bid>();
   readonly #backlogs = new QueueBacklogs();
   #keyedFacts: ReadonlyMap<string, KeyedQueueLoad> = new Map();
@@ -73,6 +75,12 @@ export class Backpressure {
     for (const [queueName, counts] of wanted) {
       this.#replace({ queueName, part: this.#partOf(run, queueName), counts });
     }
+  }
+
+  /** Sets a run's withheld items, by queue. They need no permits, but pools scale for them like for held attempts. */
+  setWithheld(run: string, withheld: ReadonlyMap<string, number>): void {
+    if (withheld.size === 0) this.#withheld.delete(run);
+    else this.#withheld.set(run, withheld);
   }
 
   /**
@@ -169,6 +177,7 @@ export class Backpressure {
   /** Forgets a run that has ended or may publish nothing more. */
   drop(run: string): void {
     this.#teams.delete(run);
+    this.#withheld.delete(run);
     const parts = this.#runs.get(run);
     if (parts === undefined) return;
     this.#runs.delete(run);
@@ -180,9 +189,12 @@ export class Backpressure {
     this.#allocateSoon();
   }
 
-  /** Due attempts that are held back, by queue. Queues without any are left out. */
+  /** Due attempts that are held back and withheld items, by queue. Queues without any are left out. */
   heldBack(): ReadonlyMap<string, number> {
-    return new Map([...this.#queues].flatMap(([name, { held }]) => (held > 0 ? [[name, held] as const] : [])));
+    const counts = new Map([...this.#queues].map(([name, { held }]) => [name, held]));
+    for (const withheld of this.#withheld.values())
+      for (const [name, count] of withheld) counts.set(name, (counts.get(name) ?? 0) + count);
+    return new Map([...counts].filter(([, count]) => count > 0));
   }
 
   close(): void {

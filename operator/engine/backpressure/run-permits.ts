@@ -64,10 +64,11 @@ export class RunPermits {
   }
 
   /** Acquires permits, and returns the due attempts that may be published now, at most `maxCount`. */
-  granted(due: Pick<DueAttempts, 'counts' | 'list'>, maxCount: number): readonly DueAttempt[] {
+  granted(due: Pick<DueAttempts, 'counts' | 'withheld' | 'list'>, maxCount: number): readonly DueAttempt[] {
     const permits = this.#kept;
     this.#kept = new Map();
     this.#backpressure.request(this.#uid, withoutPermitted(due.counts, permits));
+    this.#backpressure.setWithheld(this.#uid, due.withheld);
     const grants = this.#grant(due.counts, permits, maxCount);
     const granted = due
       .list((dueClass) => grants.get(keyOf(dueClass)))

@@ -86,7 +86,7 @@ test('a small workflow run may have only one unfinished task at a time that was 
       return [attempt];
     };
     const counts = new Map([[queue, new Map([[defaultPriority, 1]])]]);
-    return run.granted({ counts, list }, 1)[0]!.goesFirst === true;
+    return run.granted({ counts, withheld: new Map(), list }, 1)[0]!.goesFirst === true;
   };
   const end = (at: number): void => run.releaseEnded({ landed: [at], unanswered: new Set() }, () => queue);
   expect([goesFirst(0), goesFirst(1)]).toEqual([true, false]);
