@@ -1,7 +1,7 @@
 // Computes how many tasks the live workers of each queue can run concurrently. The engine sizes a queue's backpressure
 // limit from this number.
 import type { WorkerPool } from '#core/resources/worker-pool/worker-pool.ts';
-import { knownBatchSizeOf } from '#core/pools/scaling/batch-size.ts';
+import { knownBatchSizeOf, reportedBatchSizeOf } from '#core/pools/scaling/batch-size.ts';
 import { keyOf } from '#io/kube/object.ts';
 import { connectionKeyOf, type ConnectionRef } from '../../connections/connection-state.ts';
 import type { Reflectors } from '../../observed/reflectors.ts';
@@ -44,7 +44,7 @@ export class LiveCapacity {
 
   #count(ref: ConnectionRef): ReadonlyMap<string, number> {
     const { reflectors, readingOf } = this.#options;
-    const leases = new Map(readingOf(ref)?.leases.map(({ podUid, slots }) => [podUid, slots]));
+    const leases = new Map(readingOf(ref)?.leases.map((lease) => [lease.podUid, lease]));
     const capacity = new Map<string, number>();
     for (const pool of reflectors.workerPools.group(ref.namespace)) {
       const count = this.#capacityOf(pool, leases);
@@ -55,11 +55,14 @@ export class LiveCapacity {
     return capacity;
   }
 
-  #capacityOf(pool: WorkerPool, leases: ReadonlyMap<string, number>): number {
+  #capacityOf(pool: WorkerPool, leases: ReadonlyMap<string, DepthReading['leases'][number]>): number {
     const { deployments, pods } = this.#options.reflectors;
     const key = keyOf(pool);
-    const reportedSlots = pods.group(key).reduce((sum, { metadata }) => sum + (leases.get(metadata.uid ?? '') ?? 0), 0);
+    const workers = pods.group(key).flatMap(({ metadata }) => leases.get(metadata.uid ?? '') ?? []);
+    const reportedSlots = workers.reduce((sum, { slots }) => sum + slots, 0);
     const ready = deployments.get(key)?.status?.readyReplicas ?? 0;
-    return Math.max(reportedSlots, ready * pool.spec.concurrency) * knownBatchSizeOf(pool);
+    // The pool's status has the batch size only seconds after its workers, and batches would not fill until then.
+    const batchSize = reportedBatchSizeOf(workers) ?? knownBatchSizeOf(pool);
+    return Math.max(reportedSlots, ready * pool.spec.concurrency) * batchSize;
   }
 }

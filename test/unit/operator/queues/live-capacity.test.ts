@@ -48,6 +48,11 @@ test("a queue's capacity is the concurrency that its pool's workers report, whet
   expect(openCapacity().capacityOf(ref, 'train')).toBe(128);
 });
 
+test("a queue's capacity counts the batches of a new worker before its pool's status has their size", () => {
+  leases = [{ podUid: 'pod-1', slots: 2, busy: 1, done: { ended: 0, workedMs: 0, running: 1, batchSize: 32 } }];
+  expect(openCapacity().capacityOf(ref, 'train')).toBe(64);
+});
+
 test("a queue's capacity is unknown if it has no worker, has no pool, or is on a different broker than the pool", () => {
   expect(openCapacity().capacityOf(ref, 'train')).toBeUndefined();
   readyReplicas = 1;
