@@ -17,7 +17,7 @@ import { treeCpuMicros } from '../process-usage.ts';
 import { createPlaceholderPod, startWorkerProcess } from '../programs.ts';
 import { withNamespace } from '../row-isolation.ts';
 import type { Figure, Row, Values } from '../row.ts';
-import { formatCount, rowTimeoutMs, sized } from '../size.ts';
+import { capped, formatCount, noteWithCap, rowTimeoutMs } from '../size.ts';
 import { runtimes } from '../with-value-store.ts';
 import { WorkflowClient } from '../workflow-client.ts';
 
@@ -29,7 +29,8 @@ const slots = { decode: 8, infer: 1, save: 1 } as const;
 /** What each stage of `pipeline/pipeline_stages.py` handles in full batches. */
 const itemsPerSecond = 640;
 const maxPassages = 20;
-const itemsOf = (options: BenchOptions): number => sized(options, 6400);
+const itemCap = { most: 60_000, why: 'a Workflow has at most 250,000 members, and each item has four' };
+const itemsOf = (options: BenchOptions): number => capped(options, 6400, itemCap);
 
 type Step = (task: string, pool: keyof typeof slots) => object;
 
@@ -107,6 +108,7 @@ export const pipelineRow: Row = {
       return [
         {
           ...lower('', `${formatCount(itemsOf(options))} items pass three stages, ${what}: ${runtime}`, 's'),
+          ...noteWithCap(options, 6400, itemCap),
           ...(key === 'items' ? { ratioTarget: { times: 1, of: ['Ray Data'] } } : {}),
         },
         { ...lower('Ratio', 'relative to its slowest stage', '×'), ...(target === undefined ? {} : { target }) },
