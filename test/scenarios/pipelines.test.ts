@@ -1,5 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
 import { DueTasks } from '#core/runs/workflow/evaluate/due-tasks.ts';
+import { settle } from '../support/fixtures/manual-clock.ts';
 import { Pipeline, resultBytes, stages } from './pipeline-world.ts';
 
 const mebibyte = 1024 * 1024;
@@ -71,6 +72,25 @@ describe('a result that the next stage of a map has used', () => {
     await pipeline.work('load', 1);
     await pipeline.work('infer', 1, () => true);
     expect(Math.round((await pipeline.storedBytes()) / resultBytes)).toBe(2);
+  });
+
+  test('is not computed again when the next operator retries a later stage', async () => {
+    const [items, each] = [350, stages('load', 'infer', 'save')];
+    const pipeline = await new Pipeline().begin(items, each);
+    const { world } = pipeline;
+    for (let item = 0; item < items; item += 1)
+      for (const task of ['load', 'infer', 'save'])
+        await pipeline.work(task, 1, () => task === 'save' && item === items - 1);
+    expect(pipeline.driver.run.view.evaluation.states[0]).toBe('Failed');
+    expect(await pipeline.storedBytes()).toBeLessThan(resultBytes);
+    pipeline.engine.close();
+    const driver = await world.begin(await world.engine(), { map: { range: items, each } });
+    driver.configure({ ...world.settings, retryFailed: 1 });
+    await settle();
+    driver.release();
+    await settle();
+    for (const task of ['load', 'infer', 'save']) await pipeline.work(task, items);
+    expect([driver.run.view.evaluation.states[0], pipeline.ended.length]).toEqual(['Succeeded', 3 * items + 1]);
   });
 
   test('is not taken for lost data when the reply to its deletion is lost', async () => {
