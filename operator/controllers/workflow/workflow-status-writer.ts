@@ -60,6 +60,7 @@ const transientFields = [
   'sealedResult',
   'failedHandler',
   'notStopped',
+  'stages',
   'held',
   'checkpoint',
 ] as const;
