@@ -6,7 +6,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dashboardLabels } from '#cli/kubectl/dashboard/open-dashboard.ts';
 import { apiGroup, resourceKinds, resourceNames } from '#core/resources/api-group.ts';
 import { isNotPermitted } from '#io/redis/not-permitted.ts';
-import { clientPrograms, controlPlaneBinary } from '../../tools/cluster/binary.ts';
+import { clientPrograms } from '../../tools/cluster/binary.ts';
+import { testedBinary } from '../../tools/cluster/prebuilt.ts';
 import { runCommand, tryCommand } from '../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../tools/cluster/folders.ts';
 import { addChartAccounts } from '../support/kubernetes/chart-accounts.ts';
@@ -21,7 +22,7 @@ const folder = mkdtempSync(join(tmpdir(), 'arpeggio-helm-'));
 let program = '';
 
 beforeAll(async () => {
-  program = clientPrograms(await controlPlaneBinary(), folder).helm;
+  program = clientPrograms(await testedBinary('clients'), folder).helm;
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

@@ -4,7 +4,8 @@ import { mkdir, mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { freePorts } from './free-port.ts';
-import { clientPrograms, controlPlaneBinary } from './binary.ts';
+import { clientPrograms } from './binary.ts';
+import { testedBinary } from './prebuilt.ts';
 import { startControlPlane, untilControllersWork, type ControlPlane } from './control-plane.ts';
 import type { KubeApi } from './kube-api.ts';
 import { FAKE_NODES, startFakeNodes, type FakeNode } from './kwok.ts';
@@ -35,7 +36,7 @@ export type ApiClusterOptions = {
   readonly directory?: string;
   /** Default: two nodes without GPUs and two with GPUs. */
   readonly nodes?: readonly FakeNode[];
-  /** Default: the built binary, which has the newest Kubernetes. */
+  /** Default: `testedBinary`. */
   readonly binary?: string;
 };
 
@@ -52,7 +53,7 @@ export async function startApiCluster(options: ApiClusterOptions = {}): Promise<
     await rm(folder, { recursive: true, force: true, maxRetries: 5 });
   }
   try {
-    const binary = options.binary ?? (await controlPlaneBinary());
+    const binary = options.binary ?? (await testedBinary('api'));
     const started = await startApiLevel(binary, boundLauncher(folder), options.nodes ?? FAKE_NODES);
     controlPlane = started;
     return {

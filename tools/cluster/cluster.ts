@@ -3,7 +3,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { clientPrograms, controlPlaneBinary } from './binary.ts';
+import { clientPrograms } from './binary.ts';
 import { importImage } from './containerd.ts';
 import { existingCluster } from './existing.ts';
 import { clusterFolder } from './folders.ts';
@@ -11,7 +11,7 @@ import { NODES, startFullLevel } from './full-level.ts';
 import { buildImages, IMAGE_NAMES, type Image } from './images.ts';
 import { openKubeApi } from './kube-api.ts';
 import { withLock } from './lock.ts';
-import { quickestBinary } from './prebuilt.ts';
+import { quickestBinary, testedBinary } from './prebuilt.ts';
 import { clusterProcesses } from './processes.ts';
 import type { Cluster } from './running-cluster.ts';
 import { say, withProgress } from './progress.ts';
@@ -45,9 +45,9 @@ export async function openCluster(folder = clusterFolder()): Promise<Cluster> {
 
 /**
  * Opens the local cluster in this folder regardless of `ARPEGGIO_CLUSTER`, for callers that inject faults into its
- * components. By default a new cluster has the newest Kubernetes, which is built.
+ * components.
  */
-export async function openFullCluster(folder: string, provideBinary = controlPlaneBinary): Promise<Cluster> {
+export async function openFullCluster(folder: string, provideBinary = () => testedBinary('full')): Promise<Cluster> {
   return withLock(`${folder}.lock`, async () => {
     const missing = missingComponents(folder, 'full');
     if (missing.length > 0 || !(await isApiReady(folder))) {

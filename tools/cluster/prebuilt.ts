@@ -1,4 +1,4 @@
-// Provides the components of the local cluster from conda-forge, so that the demo need not compile Kubernetes.
+// Provides the components of the local cluster from conda-forge, so that the demo and CI need not compile Kubernetes.
 import { renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { shellQuote } from '#core/reports/why/suggested-commands.ts';
@@ -17,10 +17,18 @@ const MISSING = { full: ['certificates'], api: ['certificates', 'kwok'], clients
 
 type Purpose = ClusterState['level'] | 'clients';
 
+/** conda-forge's etcd is 3.4, which supports no Arm. */
+const HAS_PREBUILT = process.platform === 'linux' && process.arch === 'x64';
+
+/** The newest Kubernetes, which is built, or conda-forge's with `ARPEGGIO_TEST_KUBERNETES=prebuilt`. */
+export function testedBinary(purpose: Purpose): Promise<string> {
+  const isPrebuilt = HAS_PREBUILT && process.env['ARPEGGIO_TEST_KUBERNETES'] === 'prebuilt';
+  return isPrebuilt ? prebuiltBinary(PREBUILT_VERSION, purpose) : controlPlaneBinary();
+}
+
 /** The built binary if it is cached. Otherwise conda-forge's programs if they can be installed, or else a new build. */
 export async function quickestBinary(purpose: Purpose): Promise<string> {
-  // conda-forge's etcd is 3.4, which supports no Arm.
-  if (isControlPlaneBuilt() || process.platform !== 'linux' || process.arch !== 'x64') return controlPlaneBinary();
+  if (isControlPlaneBuilt() || !HAS_PREBUILT) return controlPlaneBinary();
   if (findProgram('micromamba') === undefined) {
     say('with micromamba on the PATH, Kubernetes would be downloaded from conda-forge instead of built');
     return controlPlaneBinary();

@@ -12,7 +12,7 @@ const pythonWith = async (requirements: readonly string[]): Promise<string> =>
 
 /** Each imports only its own modules, because loading all of them takes seconds. */
 const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
-  Kubernetes: async () => (await import('../cluster/binary.ts')).controlPlaneBinary(),
+  Kubernetes: async () => (await import('../cluster/prebuilt.ts')).testedBinary('api'),
   'the stand-in for the GPU driver': async () => (await gpus()).standInDriver(),
   "NVIDIA's device plugin": async () => (await gpus()).nvidiaDevicePlugin(),
   asynq: async () => (await import('../bench/asynq-peer.ts')).installAsynq(),

@@ -5,7 +5,8 @@ import { loadAll } from 'js-yaml';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
 import { probeAmqp } from '../../support/rabbitmq/probe-amqp.ts';
-import { clientPrograms, controlPlaneBinary } from '../../../tools/cluster/binary.ts';
+import { clientPrograms } from '../../../tools/cluster/binary.ts';
+import { testedBinary } from '../../../tools/cluster/prebuilt.ts';
 import { runCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { rabbitFixture } from '../../support/rabbitmq/rabbitmq.ts';
@@ -22,7 +23,7 @@ const namespaces = ['chart-one', 'chart-two'];
 let secrets: readonly Secret[] = [];
 
 beforeAll(async () => {
-  const helm = clientPrograms(await controlPlaneBinary(), folder).helm;
+  const helm = clientPrograms(await testedBinary('clients'), folder).helm;
   const values = `redis.enabled=true,redis.connectionNamespaces={${namespaces.join(',')}},rabbitmq.enabled=true`;
   const shown = ['--show-only', 'templates/redis.yaml', '--show-only', 'templates/rabbitmq.yaml'];
   const chart = join(REPOSITORY, 'charts', 'arpeggio');

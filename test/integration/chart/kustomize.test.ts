@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 import { expect, onTestFinished, test } from 'vitest';
-import { clientPrograms, controlPlaneBinary } from '../../../tools/cluster/binary.ts';
+import { clientPrograms } from '../../../tools/cluster/binary.ts';
+import { testedBinary } from '../../../tools/cluster/prebuilt.ts';
 import { runCommand } from '../../../tools/cluster/command.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 
@@ -53,7 +54,7 @@ test('kustomize applies images, a name prefix and generated Secrets to every Arp
       .join('\n---\n'),
   );
   cpSync(join(REPOSITORY, 'kustomize/arpeggio.yaml'), join(folder, 'arpeggio.yaml'));
-  const { kubectl } = clientPrograms(await controlPlaneBinary(), folder);
+  const { kubectl } = clientPrograms(await testedBinary('clients'), folder);
   const [secret, ...objects] = loadAll(await runCommand(kubectl, ['kustomize', folder])) as {
     metadata: { name: string };
   }[];

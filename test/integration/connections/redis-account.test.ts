@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { parseConnection } from '#core/connection/connection.ts';
 import { openConnection } from '#operator/connections/open-connection.ts';
-import { clientPrograms, controlPlaneBinary } from '../../../tools/cluster/binary.ts';
+import { clientPrograms } from '../../../tools/cluster/binary.ts';
+import { testedBinary } from '../../../tools/cluster/prebuilt.ts';
 import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { CeleryWorkflows } from '../../support/celery/celery-workflows.ts';
 import { plainConnection } from '../../support/connection.ts';
@@ -23,7 +24,7 @@ let worker: WorkerProcess;
 
 beforeAll(async () => {
   redis = await startRedis({ plain: true, inContainer: true });
-  const { helm } = clientPrograms(await controlPlaneBinary(), folder);
+  const { helm } = clientPrograms(await testedBinary('clients'), folder);
   ({ team: url = '' } = await addChartAccounts(helm, redis, ['team']));
   worker = await startWorker({
     connection: { ...plainConnection(url), ...prefixes },
