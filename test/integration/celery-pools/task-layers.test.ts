@@ -90,7 +90,7 @@ describe('in the local runner `arpeggio run`', () => {
     ['with_call', 'failed_tasks tracer around_tasks __call__ errbacks arguments halves'],
     ['coroutine', 'failed_tasks tracer around_tasks errbacks arguments halves tasks'],
     ['before_start', 'calls around_tasks'],
-    ['storing', 'late_writes ignored_results late_writes results'],
+    ['storing', 'late_writes ignored_results late_writes base_classes results'],
     ['replacing', 'late_writes around_tasks replacement streamed_lists'],
   ])("Arpeggio's wrappers around a Celery task nest in the expected order (task %s)", async ([task, expected]) => {
     expect((await workflows().run({ task })).result).toBe(JSON.stringify(expected));
