@@ -55,6 +55,8 @@ export async function prebuiltBinary(version: string, purpose: Purpose): Promise
   const script = `#!/bin/sh
 name=\${0##*/}
 if [ "$name" = controlplane ]; then name=$1; shift; fi
+# etcd 3.4.16 cannot serve streaming lists. Each watch of kwok would fail, and pods would start only after its backoff.
+if [ "$name" = kube-apiserver ]; then set -- --feature-gates=WatchList=false "$@"; fi
 exec ${shellQuote(bin)}/"$name" "$@"
 `;
   const binary = join(bin, 'controlplane');

@@ -164,6 +164,8 @@ export const FULL_RUN_FILES: Readonly<Record<string, string>> = {
   'test/integration/operator/large-objects.test.ts': 'objects at the size limit of the API server',
   'test/integration/connections/full-redis.test.ts': 'a full Redis with a real operator and workers',
   'test/integration/workflows/workflow-control.test.ts': 'each operation on a run, through the API server',
+  'test/integration/workflows/workflow-resource.test.ts': 'the validation messages of the newest Kubernetes',
+  'test/integration/worker-pools/worker-pool-platform.test.ts': 'pod features of the newest Kubernetes',
   'test/simulation/planted-bugs.test.ts': 'whether the simulation finds planted bugs',
 };
 
