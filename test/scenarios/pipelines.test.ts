@@ -75,7 +75,8 @@ describe('a result that the next stage of a map has used', () => {
   });
 
   test('is not computed again when the next operator retries a later stage', async () => {
-    const [items, each] = [350, stages('load', 'infer', 'save')];
+    const items = 350;
+    const each = stages('load', 'infer', 'save');
     const pipeline = await new Pipeline().begin(items, each);
     const { world } = pipeline;
     for (let item = 0; item < items; item += 1)
