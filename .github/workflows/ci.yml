@@ -54,6 +54,10 @@ jobs:
     if: github.event_name == 'schedule'
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4, 5, 6, 7, 8]
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -62,4 +66,6 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
           init-shell: none
-      - run: sudo env "PATH=$PATH" ARPEGGIO_CHROMIUM=/usr/bin/google-chrome ARPEGGIO_TEST_PRERELEASES=1 .ci/run
+      - run: sudo env "PATH=$PATH" ARPEGGIO_CHROMIUM=/usr/bin/google-chrome ARPEGGIO_TEST_PRERELEASES=1 .ci/run --full "--shard=$SHARD"
+        env:
+          SHARD: ${{ matrix.shard }}/${{ strategy.job-total }}

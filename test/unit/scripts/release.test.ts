@@ -87,7 +87,7 @@ describe("in this repository's GitHub Actions workflows", () => {
       expect.stringMatching(/^grype --only-fixed --fail-on high "registry:/),
       'sudo env "PATH=$PATH" ARPEGGIO_CHROMIUM=/usr/bin/google-chrome .ci/run',
       'sudo env "PATH=$PATH" ARPEGGIO_CHROMIUM=/usr/bin/google-chrome .ci/run --full "--shard=$SHARD"',
-      'sudo env "PATH=$PATH" ARPEGGIO_CHROMIUM=/usr/bin/google-chrome ARPEGGIO_TEST_PRERELEASES=1 .ci/run',
+      'sudo env "PATH=$PATH" ARPEGGIO_CHROMIUM=/usr/bin/google-chrome ARPEGGIO_TEST_PRERELEASES=1 .ci/run --full "--shard=$SHARD"',
       expect.stringMatching(/^docker login ghcr\.io /),
       'npm run publish-release -- --tag "$GITHUB_REF_NAME"',
     ]);
