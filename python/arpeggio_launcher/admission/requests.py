@@ -148,7 +148,7 @@ class Admission:
         with contextlib.suppress(*REDIS_ERRORS):
             if not may_begin:
                 self.in_flight.mark_waiting(self.intake.tag_of(request))
-            elif limits.has_waited(request):
+            elif state_of(request).has_waited_for_token:
                 self.in_flight.mark_begun(self.intake.tag_of(request))
         if not may_begin:
             limits.keep(worker, request)

@@ -31,6 +31,8 @@ class CallState:
     is_ahead = passes_ahead = False
     # Whether the in-flight record was told that it waits, and whether its wait for Redis is logged.
     has_waited = has_logged_wait = False
+    # Whether it may pass `rate_limits.py` from now on, and whether it was held there.
+    has_token = has_waited_for_token = False
     # By the monotonic clock, until when a call that is not run waits for the cause of its last worker's death.
     awaits_cause_until = 0.0
     # For a map's batch: what overlaps its transfers with other calls.
