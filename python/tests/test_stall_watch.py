@@ -27,12 +27,12 @@ class Worker:
         self.schedule = SimpleNamespace(offered=0)
         self.transferred, self.has_work, self.last_fetch, self.do_servers_answer = 0, False, None, True
         monkeypatch.setattr(stall_watch.StallWatch, '_do_servers_answer', lambda _: self.do_servers_answer)
-        monkeypatch.setattr(stall_watch, '_exit', self.exit)
+        monkeypatch.setattr(stall_watch, 'exit_with_children', self.exit)
 
     def watch(self):
         return stall_watch.StallWatch(self.pod, self.main_loop, self, self.schedule, self, None)
 
-    def exit(self, _sentence):
+    def exit(self, _reason, _sentence):
         raise Restarted
 
     def slots(self):

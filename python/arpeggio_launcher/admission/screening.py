@@ -103,29 +103,22 @@ class Screening:
         return True
 
     def _store_failure(self, text: str, fault: Fault) -> None:
-        task_id = _task_id_in(text)
+        task_id, step = _task_in(text)
         try:
             if task_id:
-                self._app.backend.mark_as_failure(task_id, DecodeError(fault.why), request=_step_in(text, task_id))
+                self._app.backend.mark_as_failure(task_id, DecodeError(fault.why), request=step)
         except Exception as error:
             log(f'the failure of the unreadable task {task_id} could not be stored: {error!r}')
 
 
-def _step_in(text: str, task_id: str) -> Context | None:
-    """A request that marks a step with a client id. Without it, `SecondResultStore` would not tell the operator."""
+def _task_in(text: str) -> tuple[str | None, Context | None]:
+    """The task id. For a step with a client id also a request, by which `SecondResultStore` tells the operator."""
     try:
         headers = json.loads(text)['headers']
     except (ValueError, LookupError, TypeError, RecursionError):
-        return None
+        headers = None
+    task_id = headers.get('id') if isinstance(headers, dict) else None
+    if not isinstance(task_id, str):
+        task_id = next((found[1] for found in (each.search(text) for each in ID_PATTERNS) if found), None)
     is_step = step_of_client_id(task_id, headers)
-    return Context({STEP_ID_HEADER: step_header_of(headers)}, id=task_id) if is_step else None
-
-
-def _task_id_in(text: str) -> str | None:
-    try:
-        task_id = json.loads(text)['headers']['id']
-    except (ValueError, LookupError, TypeError, RecursionError):
-        task_id = None
-    if isinstance(task_id, str):
-        return task_id
-    return next((found[1] for found in (each.search(text) for each in ID_PATTERNS) if found), None)
+    return task_id, Context({STEP_ID_HEADER: step_header_of(headers)}, id=task_id) if is_step else None

@@ -16,13 +16,12 @@ from celery.canvas import Signature
 
 from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.attempt import CONTINUING_STATES
 from ..step_ids import is_step_id
 
 if TYPE_CHECKING:
     from redis import Redis
 
-# After these states, another message continues under the same task id.
-GOES_ON = ('Retrying', 'Requeued', 'Replaced')
 KEPT_MS = shared.EVENT_TTL_MS['Replaced']
 
 
@@ -59,6 +58,6 @@ class OpenParts:
                 if event['attempt'] == 'Begun':
                     pipe.hset(key, ran, int(time.time() * 1000)).pexpire(key, KEPT_MS)
                 else:
-                    pipe.hdel(key, ran, *([] if event['attempt'] in GOES_ON else [event['id']]))
+                    pipe.hdel(key, ran, *([] if event['attempt'] in CONTINUING_STATES else [event['id']]))
             if len(pipe):  # An app's tracer would report even an empty pipeline, four times a second.
                 pipe.execute()

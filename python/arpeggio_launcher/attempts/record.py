@@ -16,7 +16,7 @@ from typing import TYPE_CHECKING, Any, Iterable
 from .. import shared_with_operator as shared
 from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS, is_temporary_refusal
-from ..consuming.attempt import Attempt
+from ..consuming.attempt import CONTINUING_STATES, Attempt
 from ..pod import Pod
 from ..pod_status import log
 from ..step_ids import marker_id_of, record_id_of
@@ -25,9 +25,6 @@ from .open_parts import OpenParts
 
 if TYPE_CHECKING:
     from redis import Redis
-
-# After these ends, a step goes on under the same id.
-CONTINUING_STATES = ('Retrying', 'Requeued', 'Replaced')
 
 
 class Record:

@@ -8,6 +8,8 @@ from .. import shared_with_operator as shared
 
 BRIEF_MS = shared.EVENT_TTL_MS['Begun']
 LATEST_MS = 2**53
+# After these states, another message continues under the same task id.
+CONTINUING_STATES = ('Retrying', 'Requeued', 'Replaced')
 
 
 class Attempt:

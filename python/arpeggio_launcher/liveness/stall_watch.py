@@ -10,12 +10,9 @@ from __future__ import annotations
 
 import contextlib
 import math
-import os
-import signal
 import time
-from typing import NamedTuple, NoReturn
+from typing import NamedTuple
 
-from billiard import active_children
 from celery.bootsteps import RUN
 from celery.worker import state
 from redis import Redis
@@ -25,7 +22,8 @@ from ..consuming.running_tasks import has_task, requests_in_work
 from ..eta_schedule.schedule import Schedule
 from ..full_redis.time_limits import MemoryWaits
 from ..pod import Pod
-from ..pod_status import log, report_termination
+from ..pod_status import log
+from .locked_out import exit_with_children
 from .main_loop import MainLoop
 
 POLL_SECONDS = 5
@@ -70,7 +68,7 @@ class StallWatch:
         self._stalled = self._stalled + 1 if stall else 0
         self._restartable = self._restartable + 1 if stall and stall.may_restart else 0
         if stall and self._restartable >= 2 * checks:
-            _exit(f'{stall.description} for {2 * self._seconds} s; restarting it')
+            exit_with_children('WorkerStalled', f'{stall.description} for {2 * self._seconds} s; restarting it')
         if stall and self._stalled % checks == 0:
             log(f'{stall.description} for {self._seconds * self._stalled // checks} s; closing its broker connections')
             self._loop.reconnect()
@@ -123,11 +121,3 @@ class StallWatch:
         except Exception:
             return False
         return True
-
-
-def _exit(sentence: str) -> NoReturn:
-    report_termination('WorkerStalled', sentence)
-    for child in active_children():
-        with contextlib.suppress(ProcessLookupError):
-            os.kill(child.pid, signal.SIGKILL)
-    os._exit(75)

@@ -7,13 +7,13 @@ from __future__ import annotations
 
 import itertools
 import time
-from typing import TYPE_CHECKING, Any, Mapping
+from typing import Any, Mapping
+
+from redis import Redis
 
 from .. import shared_with_operator as shared
 from ..full_redis.refused_calls import write_bounded
-
-if TYPE_CHECKING:
-    from redis import Redis
+from .losses import values_in
 
 
 def record_start(client: Redis, prefix: str, pod_uid: str, start: int) -> None:
@@ -31,12 +31,9 @@ def record_cause(client: Redis, prefix: str, pod_uid: str, start: int, cause: st
 
 def lost_workers_in(headers: Mapping[str, Any], count: int) -> list[str | None]:
     """The last `count` workers that died with this message, oldest first. None if an older release named none."""
-    value = headers.get(shared.LOST_WITH_HEADER)
-    is_current = isinstance(value, list) and value[:1] == [headers.get('retries') or 0]
-    named: list[str | None] = [each for each in value if isinstance(each, str)] if value and is_current else []
+    named = [each for each in values_in(headers, shared.LOST_WITH_HEADER) if isinstance(each, str)]
     limit = min(count, shared.MAX_DEATHS)
-    unnamed: list[str | None] = [None] * limit
-    return (unnamed + named)[-limit:]
+    return ([None] * limit + named)[-limit:]
 
 
 def read_cause(client: Redis, prefix: str, workers: list[str | None]) -> tuple[str, bool]:

@@ -13,11 +13,14 @@ class PoisonMessage(Exception):
     __module__ = 'arpeggio'
 
 
-def count_in(headers: Mapping[str, Any], name: str) -> int | None:
-    """Reads a header of the form `[retries, count]`. None if it is missing, or was written before the last retry."""
+def values_in(headers: Mapping[str, Any], name: str) -> list[Any]:
+    """Reads a header of the form `[retries, *values]`. Empty if it is missing, or was written before the last retry."""
     value = headers.get(name)
-    is_current = isinstance(value, list) and len(value) > 1 and value[0] == (headers.get('retries') or 0)
-    return headers[name][1] if is_current else None
+    return value[1:] if isinstance(value, list) and value[:1] == [headers.get('retries') or 0] else []
+
+
+def count_in(headers: Mapping[str, Any], name: str) -> int | None:
+    return next(iter(values_in(headers, name)), None)
 
 
 def deaths_in(headers: Mapping[str, Any]) -> int:
@@ -35,7 +38,7 @@ def marks_of_loss(headers: Mapping[str, Any], death: str, suspects: int, killed:
         shared.DEATHS_HEADER: [retries, deaths],
         shared.SUSPECT_HEADER: [retries, death, max(1, suspects // shared.SUSPECT_GROUPS)],
     }
-    earlier = headers[shared.LOST_WITH_HEADER][1:] if count_in(headers, shared.LOST_WITH_HEADER) else []
+    earlier = values_in(headers, shared.LOST_WITH_HEADER)
     workers = [*earlier, killed] if killed else earlier
     return {**marks, shared.LOST_WITH_HEADER: [retries, *workers[-shared.MAX_DEATHS :]]}
 
