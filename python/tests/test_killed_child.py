@@ -1,11 +1,10 @@
 from __future__ import annotations
 
-import itertools
-
 import pytest
 from billiard.einfo import ExceptionInfo
 from billiard.exceptions import WorkerLostError
 
+from arpeggio_launcher.cgroup import Cgroup
 from arpeggio_launcher.endings.killed_child import MemoryKills
 
 VERSION_1 = ('4:memory:/pods/c\n0::/\n', 'memory/memory.oom_control', 'memory/memory.limit_in_bytes')
@@ -17,7 +16,7 @@ class Container:
         own, self._events, limit_file = version
         self._files = {'/proc/self/cgroup': own, f'/sys/fs/cgroup/{limit_file}': limit}
         self.count(3)
-        self.kills = MemoryKills(lambda path: self._files.get(path, ''), itertools.count().__next__)
+        self.kills = MemoryKills(Cgroup(lambda path: self._files.get(path, '')))
 
     def count(self, kills: int) -> None:
         self._files[f'/sys/fs/cgroup/{self._events}'] = f'oom_kill_disable 0\noom_kill {kills}\n'

@@ -5,18 +5,14 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING
-
 from celery.worker.request import Request
+from redis import Redis
 
 from ..attempts.record import start_of_results
 from ..connections.redis_errors import REDIS_ERRORS
 from ..results.step_claims import canvas_step_of, compressed_state_at
 from ..shared_with_operator import HAS_STEP_ENDED_LUA, KEY_HEADER, SENT_AGAIN_HEADER
 from ..step_ids import step_id_of
-
-if TYPE_CHECKING:
-    from redis import Redis
 
 
 class EndedSteps:

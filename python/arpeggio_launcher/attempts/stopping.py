@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import contextlib
 import time
-from typing import TYPE_CHECKING, Any, Callable, Iterable
+from typing import Any, Callable, Iterable
 
 from celery.backends.base import Backend
 from celery.utils.functional import maybe_list
@@ -19,11 +19,9 @@ from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import is_shutting_down
 from ..consuming.running_tasks import snapshot_of
+from ..eta_schedule.schedule import Schedule
 from ..shared_with_operator import KILL_MARK_PREFIX, WITHDRAWN_KEY
 from ..step_ids import is_of_workflow, is_step_id, replaced_step_of, step_of_client_id
-
-if TYPE_CHECKING:
-    from ..eta_schedule.schedule import Schedule
 
 
 class Withdrawals:

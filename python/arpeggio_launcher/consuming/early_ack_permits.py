@@ -9,14 +9,13 @@ expires with the worker's lease.
 from __future__ import annotations
 
 import contextlib
-from typing import TYPE_CHECKING, Iterable, Mapping
+from typing import Iterable, Mapping
+
+from redis import Redis
+from redis.client import Pipeline
 
 from ..connections.redis_errors import REDIS_ERRORS
 from ..shared_with_operator import LEASE_MS
-
-if TYPE_CHECKING:
-    from redis import Redis
-    from redis.client import Pipeline
 
 
 class EarlyAckPermits:
@@ -40,9 +39,8 @@ class EarlyAckPermits:
             return
         self._is_used = True
         self.running.add(tag)
-        if (
-            tag not in self._keyed
-        ):  # On RabbitMQ, such a message leaves the in-flight record without `enter_if_running`.
+        # On RabbitMQ, such a message leaves the in-flight record without `enter_if_running`.
+        if tag not in self._keyed:
             with contextlib.suppress(*REDIS_ERRORS), self._client.pipeline() as pipe:
                 self.enter_if_running(pipe, tag)
                 pipe.execute()

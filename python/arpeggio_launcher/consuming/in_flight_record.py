@@ -12,7 +12,7 @@ import contextlib
 import json
 import time
 from collections import deque
-from typing import Any, Callable
+from typing import Any
 
 import celery
 import kombu
@@ -48,7 +48,7 @@ class InFlightRecord:
         self.kill_time_key = prefix + shared.KILL_TIME_KEY + pod.uid
         # Counts connections. After a reconnect, the server may have lost recent writes.
         self.connections = 0
-        _call_on_connection(client, self._count_connection)
+        self._count_connections()
         # With Redis as broker: the tags of the messages that the worker really holds.
         self.held: set[str] = set()
         # The latest tags of tasks that must never run twice, even if Redis loses their acknowledgement.
@@ -123,23 +123,19 @@ class InFlightRecord:
                 self.client.hdel(self.prefix + shared.UNACKED_SETS_KEY, self.name)
                 self.client.delete(self.index_key)
 
-    def _count_connection(self) -> None:
-        self.connections += 1
+    def _count_connections(self) -> None:
+        """Existing connections are dropped, since they would reconnect without being counted."""
+        record, pool = self, self.client.connection_pool
 
+        class Counted(pool.connection_class):  # type: ignore[name-defined]
+            def _connect(self) -> object:
+                opened = super()._connect()
+                record.connections += 1
+                return opened
 
-def _call_on_connection(client: Redis, call: Callable[[], None]) -> None:
-    """Calls `call` on each new connection. Existing ones are dropped, since they would reconnect without it."""
-    pool = client.connection_pool
-
-    class Counted(pool.connection_class):  # type: ignore[name-defined]
-        def _connect(self) -> object:
-            opened = super()._connect()
-            call()
-            return opened
-
-    pool.disconnect()
-    pool.connection_class = Counted
-    pool.reset()
+        pool.disconnect()
+        pool.connection_class = Counted
+        pool.reset()
 
 
 def open_in_flight_record(pod: Pod, servers: Servers) -> InFlightRecord:

@@ -55,7 +55,7 @@ class Intake(ABC):
         """A message that waits here would use up a limit of its queue, or share the worker with a suspect."""
         instructions, isolation, pod = self._instructions, self._isolation, self._pod
         has_rules = any(queue in instructions.queue_rules for queue in pod.queues)
-        is_held_back = instructions.is_cordoned() or instructions.is_ejected or isolation.running or isolation.waiting
+        is_held_back = instructions.is_cordoned() or isolation.running or isolation.waiting
         return pod.acks_late and self.slots() == pod.slots and not (has_rules or is_held_back or is_shutting_down())
 
     def is_limited(self, request: Request) -> bool:

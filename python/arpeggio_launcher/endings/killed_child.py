@@ -7,12 +7,11 @@ running then. `worker-image/runtime/runners/task-process.ts` does the same.
 from __future__ import annotations
 
 import time
-from typing import Callable
 
 from billiard.einfo import ExceptionInfo
 from billiard.exceptions import WorkerLostError
 
-from ..cgroup import Cgroup, text_of
+from ..cgroup import Cgroup
 
 KILLED = 'signal 9 (SIGKILL)'
 # How long the count of kills is cached, so that short tasks share one read.
@@ -20,15 +19,14 @@ FRESH_SECONDS = 0.5
 
 
 class MemoryKills:
-    def __init__(self, read: Callable[[str], str] = text_of, now: Callable[[], float] = time.monotonic) -> None:
-        self._cgroup = Cgroup(read)
-        self._now = now
+    def __init__(self, cgroup: Cgroup | None = None) -> None:
+        self._cgroup = cgroup or Cgroup()
         self._explained = 0
         self._count, self._counted_at = 0, float('-inf')
 
     def so_far(self) -> int:
-        if self._now() - self._counted_at > FRESH_SECONDS:
-            self._count, self._counted_at = self._cgroup.oom_kills(), self._now()
+        if time.monotonic() - self._counted_at > FRESH_SECONDS:
+            self._count, self._counted_at = self._cgroup.oom_kills(), time.monotonic()
         return self._count
 
     def explain(self, info: ExceptionInfo, error: BaseException, before: int) -> None:

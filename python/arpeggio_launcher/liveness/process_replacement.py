@@ -15,7 +15,7 @@ import os
 import sys
 import threading
 import time
-from typing import TYPE_CHECKING, Any, Callable, NoReturn
+from typing import Any, Callable, NoReturn
 
 from billiard.pool import EX_RECYCLE
 from celery.worker import state
@@ -23,18 +23,16 @@ from celery.worker.request import Request
 
 from ..cluster_clock import cluster_clock
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake
 from ..consuming.running_tasks import running_requests
+from ..pod import Pod
 from ..pod_status import log
 from ..startup.cuda_start import uses_mps
 from ..startup.native_threads import allocate_lock, start_new_thread
+from ..startup.restart import Command
+from ..stop_notice import StopNotice
 from ..suspects.causes import record_cause
-
-if TYPE_CHECKING:
-    from ..consuming.in_flight_record import InFlightRecord
-    from ..consuming.intake import Intake
-    from ..pod import Pod
-    from ..startup.restart import Command
-    from ..stop_notice import StopNotice
 
 # How many restarts in a row came without a successful task since the one before.
 FUTILE_VARIABLE = 'ARPEGGIO_FUTILE_RESTARTS'

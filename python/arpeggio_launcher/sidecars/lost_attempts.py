@@ -6,7 +6,7 @@ The message gets the marks of a worker's death, so an input that kills the serve
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from celery import Task
 from celery.exceptions import Reject, TaskPredicate, WorkerLostError
@@ -14,26 +14,21 @@ from celery.worker.request import Request
 
 from .. import shared_with_operator as shared
 from ..connections.redis_errors import REDIS_ERRORS
+from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.intake import Intake
 from ..coroutines.memory_waits import sleep_in_task
+from ..ending import Ending
 from ..full_redis.refused_calls import write_bounded
+from ..pod import Pod
 from ..pod_status import log
 from ..suspects.causes import record_cause
 from ..suspects.losses import marks_of_loss
 from .probes import refuses_connections
-
-if TYPE_CHECKING:
-    from ..consuming.in_flight_record import InFlightRecord
-    from ..consuming.intake import Intake
-    from ..ending import Ending
-    from ..pod import Pod
-    from .watch import ServerWatch
+from .watch import ServerWatch
 
 
 class ServerDown(Reject):
     """Takes the loss from where the task ran to the main process, and keeps Celery's tracer from storing a failure."""
-
-    def __init__(self, reason: str, requeue: bool = True) -> None:
-        super().__init__(reason, requeue)
 
 
 class LostAttempts:
@@ -52,7 +47,7 @@ class LostAttempts:
                 raise
             if getattr(request, shared.ON_LOST_HEADER, None):
                 raise WorkerLostError(f'{cause}, and retry.onLost is Fail') from error
-            raise ServerDown(cause) from error
+            raise ServerDown(cause, requeue=True) from error
 
     def retry_unless_lost(self, retry: Callable[..., Any], task: Task, *args: Any, **options: Any) -> Any:
         """A lost attempt uses no retry. `autoretry_for` calls this again with the exception that it has raised."""
@@ -61,7 +56,7 @@ class LostAttempts:
             raise error
         cause = isinstance(error, Exception) and self._cause_of_loss(task, task.request, error)
         if cause and options.get('throw', True):
-            raise ServerDown(cause) from error
+            raise ServerDown(cause, requeue=True) from error
         return retry(task, *args, **options)
 
     def _cause_of_loss(self, task: Task, request: Any, error: Exception) -> str | None:
