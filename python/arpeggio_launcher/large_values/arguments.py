@@ -6,7 +6,6 @@ A retry sends the same references again, because Celery's request keeps the argu
 from __future__ import annotations
 
 import io
-from collections import deque
 from typing import Any, Callable
 
 from celery import Task
@@ -65,8 +64,7 @@ class LargeArguments:
         reader = ValueReader(request.get(shared.GIVEN_VALUES_HEADER)[0], sources)
         chosen = reader.stored_in(given, MAX_BYTES)
         with new_values(file, {url: each['bytes'] for url, each in chosen.items()}) as buffers:
-            references = deque(chosen.values())
-            list(fetch_each(lambda each: sources.read_into(each, buffers[each[shared.VALUE_URL_KEY]]), references))
+            list(fetch_each(lambda each: sources.read_into(each, buffers[each[shared.VALUE_URL_KEY]]), chosen.values()))
 
     def call_with_values(self, call: Wrapper, task: Task, request: Context, args: Any, kwargs: Any) -> Any:
         if self._store is None and request.get(shared.BINARY_HEADER):

@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import math
 import mmap
 import struct
 import sys
@@ -18,7 +19,6 @@ from kombu.exceptions import EncodeError
 from kombu.utils import json as kombu_json
 
 from .. import shared_with_operator as shared
-from .dict_keys import TypedKeys, with_typed_keys
 from .frames import bytes_of_frame, frame_in
 from .libraries import MissingLibrary, bytes_of_tensor, is_instance, required, tensor_in
 
@@ -51,6 +51,17 @@ class Tensor(NamedTuple):
     dtype: str
     shape: tuple[int, ...]
     data: bytes | bytearray | memoryview
+
+
+class TypedKeys:
+    """A dict with a key that is not a string. `entries` is the dict as JSON has it, in the order of `keys`."""
+
+    def __init__(self, value: dict[Any, Any]) -> None:
+        self.keys = [_plain_key(key) for key in value]
+        names = [key if isinstance(key, str) else json.dumps(key) for key in self.keys]
+        self.entries = dict(zip(names, value.values()))
+        if len(self.entries) < len(value):
+            raise TypeError("a dict has keys that are the same in JSON, such as 1 and '1'; rename one of them")
 
 
 def is_array(value: object) -> bool:
@@ -150,6 +161,23 @@ def _encoded(result: object, *, is_refused: bool, keeps_keys: bool) -> tuple[byt
     content = _file_of({'key': key, 'value': text.replace(mark, key)}, tensors)
     tensors.clear()  # The class above holds them until the next garbage collection.
     return content, True
+
+
+def with_typed_keys(value: Any) -> Any:
+    """A copy with `TypedKeys` for those dicts, because an encoder's `default` never sees a dict."""
+    if isinstance(value, (list, tuple)):
+        return [with_typed_keys(each) if isinstance(each, (dict, list, tuple)) else each for each in value]
+    if not isinstance(value, dict):
+        return value
+    copy = {key: with_typed_keys(each) for key, each in value.items()}
+    return copy if all(isinstance(key, str) for key in copy) else TypedKeys(copy)
+
+
+def _plain_key(key: Any) -> object:
+    plain = key.item() if _is_number(key) else key
+    if plain is None or isinstance(plain, (str, int)) or (isinstance(plain, float) and math.isfinite(plain)):
+        return plain
+    raise TypeError(f'a dict cannot be stored with the key {key!r:.80}; convert its keys with str()')
 
 
 def decode_stored(content: bytes | mmap.mmap) -> Any:

@@ -16,8 +16,7 @@ from kombu.utils.json import dumps
 
 from .. import shared_with_operator as shared
 from ..context_state import edit_state
-from .binary import encode_result, encode_rows, is_list, items_of
-from .dict_keys import with_typed_keys
+from .binary import encode_result, encode_rows, is_list, items_of, with_typed_keys
 
 
 class EncodedResult(NamedTuple):

@@ -21,10 +21,9 @@ from urllib.parse import SplitResult, parse_qsl, urlsplit
 from .. import shared_with_operator as shared
 from ..connections.certificate_rules import describe_refusal
 from ..pod import Pod
-from .aws_hosts import aws_url_of
 from .kept_connections import KeptConnections
 from .store import StoreRefused, ValueMissing, ValueStore
-from .temporary_keys import Keys, TemporaryKeys
+from .temporary_keys import Keys, TemporaryKeys, aws_url_of
 
 # A request fails when the store neither takes nor sends data for this long.
 TIMEOUT_SECONDS = 30
@@ -85,12 +84,9 @@ class ObjectStore(ValueStore):
 
     def _read_range(self, name: str, buffer: memoryview, start: int, end: int) -> bool:
         with self._response_to('GET', name, range=f'bytes={start}-{end - 1}') as response:
-            if (response.status, response.getheader('content-range')) != (
-                206,
-                f'bytes {start}-{end - 1}/{len(buffer)}',
-            ):
-                return False
-            return _download(response, buffer[start:end]) == end - start
+            sent = response.getheader('content-range') if response.status == 206 else None
+            is_as_asked = sent == f'bytes {start}-{end - 1}/{len(buffer)}'
+            return is_as_asked and _download(response, buffer[start:end]) == end - start
 
     def put(self, name: str, content: bytes) -> None:
         """Cloud Storage and R2 allow one write a second to a name. A name is its content's digest, so one is enough."""

@@ -119,7 +119,7 @@ class ValueReader:
         users: dict[str, list[Reference]] = {}
         for entry in filter(self._is_reference, window):
             users.setdefault(entry[shared.VALUE_URL_KEY], []).append(entry)
-        contents = fetch_each(self._sources.stored, deque(each[0] for each in users.values()))
+        contents = fetch_each(self._sources.stored, [each[0] for each in users.values()])
         ready: dict[str, deque[deque[Any]]] = {}
         while window:
             entry = window.popleft()
@@ -141,12 +141,13 @@ class ValueReader:
         return is_dict and value.get(shared.VALUE_MARK_KEY) == self._mark and shared.INLINE_KEY not in value
 
 
-def fetch_each(fetch: Callable[[Reference], T], references: deque[Reference]) -> Iterator[T]:
+def fetch_each(fetch: Callable[[Reference], T], references: Iterable[Reference]) -> Iterator[T]:
     """Fetches a few at once, and yields them in order."""
-    while references:
-        few = [references.popleft()]
-        while references and len(few) < shared.VALUE_READ_CONCURRENCY and _fit([*few, references[0]]):
-            few.append(references.popleft())
+    waiting = deque(references)
+    while waiting:
+        few = [waiting.popleft()]
+        while waiting and len(few) < shared.VALUE_READ_CONCURRENCY and _fit([*few, waiting[0]]):
+            few.append(waiting.popleft())
         contents = deque(_fetch_all(fetch, few))
         while contents:
             yield contents.popleft()

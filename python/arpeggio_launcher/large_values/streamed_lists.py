@@ -16,15 +16,12 @@ from .. import shared_with_operator as shared
 from .reader import ValueReader
 
 
-class StreamedList:
+class StreamedList(Iterator[Any]):
     def __init__(self, items: Iterator[Any], given: object, reader: ValueReader) -> None:
         """`given` is the argument as the message has it, with references."""
         self._items = items
         self._reader = reader
         self.given = given
-
-    def __iter__(self) -> StreamedList:
-        return self
 
     def __next__(self) -> Any:
         return next(self._items)

@@ -13,8 +13,7 @@ from urllib.error import HTTPError
 from urllib.parse import urlencode, urlsplit
 from urllib.request import ProxyHandler, Request, build_opener
 
-from ..shared_with_operator import ISSUER_WAYS_OUT, NO_IDENTITY, RENEW_KEYS_BEFORE_MS
-from .aws_hosts import aws_url_of
+from ..shared_with_operator import AWS_DOMAINS, ISSUER_WAYS_OUT, NO_IDENTITY, RENEW_KEYS_BEFORE_MS, USUAL_AWS_DOMAIN
 from .store import StoreRefused
 
 TIMEOUT_SECONDS = 10
@@ -60,6 +59,12 @@ class TemporaryKeys:
         token_file = env.get('AWS_CONTAINER_AUTHORIZATION_TOKEN_FILE')
         token = _text_of(token_file) if token_file else env.get('AWS_CONTAINER_AUTHORIZATION_TOKEN')
         return Request(env['AWS_CONTAINER_CREDENTIALS_FULL_URI'], headers={'Authorization': token} if token else {})
+
+
+def aws_url_of(service: str, region: str) -> str:
+    """The endpoint of a service in a region, as `core/connection/aws-hosts.ts` builds it."""
+    domain = next((each for start, each in AWS_DOMAINS.items() if region.startswith(start)), USUAL_AWS_DOMAIN)
+    return f'https://{service}.{region}.{domain}'
 
 
 def _text_of(path: str) -> str:
