@@ -12,13 +12,12 @@ import os
 import sys
 import threading
 from concurrent.futures import Future, ThreadPoolExecutor
-from typing import Any, Callable, ContextManager, Iterator
+from typing import Any, Callable, Iterator
 
 from celery import Celery
 
 # Each thread holds a connection, and databases allow few.
 MAX_THREADS = 16
-_NOTHING = contextlib.nullcontext()
 
 
 class _QueryThread:
@@ -52,15 +51,13 @@ class _TaskExecutor:
                 thread.executor.submit(lambda: _close_broken() if thread.tasks else close_connections(app))
 
 
-def own_query_thread(app: Celery) -> ContextManager[None]:
-    """Does for a coroutine that starts within it what Django's ASGI handler does for a request."""
-    asgiref = sys.modules.get('asgiref.sync')
-    is_needed = 'django.db' in sys.modules and hasattr(asgiref, 'ThreadSensitiveContext')
-    return _with_executor(app, asgiref) if is_needed else _NOTHING
-
-
 @contextlib.contextmanager
-def _with_executor(app: Celery, asgiref: Any) -> Iterator[None]:
+def own_query_thread(app: Celery) -> Iterator[None]:
+    """Does for a coroutine that starts within it what Django's ASGI handler does for a request."""
+    asgiref: Any = sys.modules.get('asgiref.sync')
+    if 'django.db' not in sys.modules or not hasattr(asgiref, 'ThreadSensitiveContext'):
+        yield
+        return
     adapter, context, executor = asgiref.SyncToAsync, asgiref.ThreadSensitiveContext(), _TaskExecutor()
     adapter.context_to_thread_executor[context] = executor
     token = adapter.thread_sensitive_context.set(context)

@@ -9,16 +9,17 @@ import asyncio
 import contextlib
 import os
 import signal
+import sys
 import threading
 from concurrent.futures import ThreadPoolExecutor
-from typing import Any, Callable, Iterator
+from typing import Any, Callable, Iterator, cast
+from weakref import WeakSet
 
 from celery import Task
 from celery.exceptions import SoftTimeLimitExceeded, TimeLimitExceeded
 
 from ..pod_status import log
 from .call import CLEANUP_SECONDS, CoroutineCall
-from .current_loop import adopt_current_loop
 from .owner import Owner, has_outlived_task, owners
 
 # Each `apply` within a running loop adds some twenty frames to the stack, and Python allows a thousand.
@@ -28,6 +29,8 @@ BLOCKED_SECONDS = 0.2
 
 # By process and thread. A child keeps the loops of its parent unused: closing them would change the parent's epoll.
 _loops: dict[tuple[int, int], list[asyncio.AbstractEventLoop]] = {}
+_inherited: WeakSet[asyncio.AbstractEventLoop] = WeakSet()
+_made_current: WeakSet[asyncio.AbstractEventLoop] = WeakSet()
 
 
 def wait_on_own_loop(task: Task | None, call: CoroutineCall, sets_timers: bool) -> Any:
@@ -61,6 +64,44 @@ def _idle_loop() -> asyncio.AbstractEventLoop:
     if all(each.is_running() for each in loops):
         loops.append(adopt_current_loop())
     return next(each for each in loops if not each.is_running())
+
+
+def adopt_current_loop() -> asyncio.AbstractEventLoop:
+    """The thread's current loop if it is usable, or a new one. A thread that has none gets the new one as such.
+
+    The app may have opened its clients on it, for example in a receiver of `worker_process_init`.
+    """
+    current = _current_loop()
+    if current and not (current.is_closed() or current.is_running() or current in _inherited):
+        return current
+    loop = asyncio.new_event_loop()
+    if current is None:
+        asyncio.set_event_loop(loop)
+        _made_current.add(loop)
+    return loop
+
+
+def _current_loop() -> asyncio.AbstractEventLoop | None:
+    with contextlib.suppress(AttributeError, RuntimeError):
+        if sys.version_info >= (3, 14):
+            return asyncio.get_event_loop()
+        # Here `get_event_loop` would create a loop.
+        policy: Any = asyncio.get_event_loop_policy()
+        return cast('asyncio.AbstractEventLoop | None', policy._local._loop)
+    return None
+
+
+def _leave_loop_of_parent() -> None:
+    """Before Python 3.12, the current loop of a parent is also that of its child. Both would use one epoll."""
+    current = _current_loop()
+    if current is not None and current in _made_current:
+        asyncio.set_event_loop(None)
+        adopt_current_loop()
+    elif current is not None:
+        _inherited.add(current)
+
+
+os.register_at_fork(after_in_child=_leave_loop_of_parent)
 
 
 def _limits_of(task: Task) -> tuple[float | None, float | None]:

@@ -31,8 +31,7 @@ from ..shared_with_operator import STOP_WAIT_SECONDS
 from ..signature_check import check_and_patch
 from .blocking_calls import replacements_for_blocking_calls
 from .call import CoroutineCall
-from .current_loop import adopt_current_loop
-from .own_loop import wait_on_own_loop
+from .own_loop import adopt_current_loop, wait_on_own_loop
 from .owner import keep_stacks_by_owner
 from .suspension import SuspendableCoroutine, create_task
 
@@ -69,9 +68,6 @@ class _Job:
     is_terminated: bool = False
     has_timed_out: bool = False
     is_overrun_reported: bool = False
-
-    def is_coroutine(self) -> bool:
-        return _is_coroutine(self.task)
 
     def run(self) -> None:
         self.began_at = time.monotonic()
@@ -184,9 +180,8 @@ class TaskPool(BasePool):
         check_and_patch(replacements_for_blocking_calls(), user='the pool asyncio')
         keep_stacks_by_owner(self.app.tasks.values())
         _share_one_heap()
-        has_coroutines = any(map(_is_coroutine, self.app.tasks.values()))
-        _loop = _take_loop_of_app() if has_coroutines else asyncio.new_event_loop()
-        self._has_loop_of_app = has_coroutines
+        self._has_loop_of_app = any(map(_is_coroutine, self.app.tasks.values()))
+        _loop = _take_loop_of_app() if self._has_loop_of_app else asyncio.new_event_loop()
         self._is_stopping = self._has_reported_waiting = False
         self._for_threads: set[_Job] = set()
         self._tracers = [_TracerThread() for _ in range(min(self.limit, TRACER_THREADS))]
@@ -201,7 +196,7 @@ class TaskPool(BasePool):
         soft, hard = (options.get(key) or self.options.get(key) for key in ('soft_timeout', 'timeout'))
         trace = functools.partial(target, *args, **kwargs)
         job = _Job(self.app.tasks[name], f'{name}[{task_id}]', trace, options, soft, hard)
-        if job.is_coroutine():
+        if _is_coroutine(job.task):
             self._start_in_greenlet(job)
         else:
             self._for_threads.add(job)
@@ -211,7 +206,7 @@ class TaskPool(BasePool):
 
     def terminate_job(self, pid: int, signal: object = None) -> None:
         for job in [each for each in list(_running.values()) if id(each) == pid]:
-            if not (job.call or job.is_coroutine()):
+            if not (job.call or _is_coroutine(job.task)):
                 raise NotImplementedError(f'{job.name} runs in a thread, which cannot be terminated')
             job.cancel(STOP_WAIT_SECONDS)  # An abandoned coroutine would run on without its permits.
 
@@ -255,7 +250,7 @@ class TaskPool(BasePool):
 
     def _run_in_thread(self, job: _Job) -> None:
         """A task behind a decorator is known as a coroutine from its first call on, which may have come meanwhile."""
-        (self._start_in_greenlet if job.is_coroutine() else self._run)(job)
+        (self._start_in_greenlet if _is_coroutine(job.task) else self._run)(job)
         self._for_threads.discard(job)
 
     def _run(self, job: _Job) -> None:
@@ -320,7 +315,7 @@ def _report_overruns() -> None:
     """The pool's condition cannot name a limit that a message sets, or a task whose wrapper runs the coroutine."""
     for job in list(_running.values()):
         limit = job.soft_limit or job.hard_limit
-        if not limit or not job.began_at or job.is_overrun_reported or job.is_coroutine():
+        if not limit or not job.began_at or job.is_overrun_reported or _is_coroutine(job.task):
             continue
         if time.monotonic() - job.began_at > limit:
             job.is_overrun_reported = True
