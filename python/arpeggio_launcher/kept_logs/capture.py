@@ -59,9 +59,7 @@ class Capture:
                 stream.write = functools.partial(self._write, stream.write)  # type: ignore[union-attr, method-assign]
 
     def keep_log(self, call: Wrapper, task: Task, task_id: str, args: Any, kwargs: Any, fields: Any) -> Any:
-        if self._slots and not self._numbers:  # The first task of this process.
-            self._choose_context(self._slots)
-        context_id = self._context_id()
+        context_id = self._context_of_task()
         if context_id in self._attempts:
             return call(task, task_id, args, kwargs, fields)
         attempt = self._attempts[context_id] = _Attempt((task_id, fields and fields.get('retries'), task.name))
@@ -80,9 +78,7 @@ class Capture:
 
         If the process dies meanwhile, the output stays in a slot of the call with these fields.
         """
-        if self._slots and not self._numbers:
-            self._choose_context(self._slots)
-        context_id = self._context_id()
+        context_id = self._context_of_task()
         texts: list[str] = []
         attempt = self._attempts[context_id] = _Attempt((fields['id'], fields.get('retries'), task.name))
         try:
@@ -93,14 +89,16 @@ class Capture:
             texts.append(attempt.slot.text())
             attempt.slot.free()
 
-    def _choose_context(self, slots: Slots) -> None:
-        index = getattr(current_process(), 'index', None)
-        is_child = self._pod.pool_type == 'prefork' and index is not None
-        self._context_id = int if is_child or self._pod.pool_type == 'solo' else get_ident
-        if self._pod.pool_type == 'asyncio':
-            self._context_id = current_tracer
-        all_slots = range(slots.count)
-        self._numbers = all_slots[SLOTS_OF_PROCESS * (index or 0) :][:SLOTS_OF_PROCESS] if is_child else all_slots
+    def _context_of_task(self) -> object:
+        if self._slots and not self._numbers:  # The first task of this process.
+            index = getattr(current_process(), 'index', None)
+            is_child = self._pod.pool_type == 'prefork' and index is not None
+            self._context_id = int if is_child or self._pod.pool_type == 'solo' else get_ident
+            if self._pod.pool_type == 'asyncio':
+                self._context_id = current_tracer
+            numbers = range(self._slots.count)
+            self._numbers = numbers[SLOTS_OF_PROCESS * (index or 0) :][:SLOTS_OF_PROCESS] if is_child else numbers
+        return self._context_id()
 
     def _write(self, write: Callable[[str], int], text: str) -> int:
         attempt = self._attempts.get(self._context_id())

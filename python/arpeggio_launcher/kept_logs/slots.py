@@ -36,18 +36,15 @@ def label_of(task_id: object, retries: object, task: object) -> bytes:
     return text.encode('utf-8', 'replace')[: LABEL.size - 2]
 
 
-class Slot:
+class Slot(NamedTuple):
     """A slot as long as it belongs to one attempt. One process writes it, and the main process reads it."""
 
-    __slots__ = ('_at', '_memory', 'began_ns')
-
-    def __init__(self, memory: mmap.mmap, at: int, began_ns: int) -> None:
-        self._memory = memory
-        self._at = at
-        self.began_ns = began_ns
+    memory: mmap.mmap
+    at: int
+    began_ns: int
 
     def append(self, data: bytes) -> None:
-        memory, at = self._memory, self._at
+        memory, at = self.memory, self.at
         owner, written = HEAD.unpack_from(memory, at)
         if owner != self.began_ns:  # The attempt was ended, and its code goes on.
             return
@@ -62,11 +59,11 @@ class Slot:
         NUMBER.pack_into(memory, at + NUMBER.size, written)
 
     def written(self) -> int:
-        count: int = HEAD.unpack_from(self._memory, self._at)[1]
+        count: int = HEAD.unpack_from(self.memory, self.at)[1]
         return count
 
     def raw_label(self) -> bytes:
-        length, text = LABEL.unpack_from(self._memory, self._at + HEAD.size)
+        length, text = LABEL.unpack_from(self.memory, self.at + HEAD.size)
         return bytes(text[:length])
 
     def label(self) -> Label:
@@ -74,16 +71,16 @@ class Slot:
         return Label(task_id, int(retries) if retries.isdecimal() else 0, task)
 
     def text(self) -> str:
-        written, ring = self.written(), self._memory[self._at + RING_AT : self._at + SLOT_BYTES]
+        written, ring = self.written(), self.memory[self.at + RING_AT : self.at + SLOT_BYTES]
         end = written % MAX_LOG_BYTES
         return (ring[:end] if written < MAX_LOG_BYTES else ring[end:] + ring[:end]).decode('utf-8', 'ignore')
 
     def is_held(self) -> bool:
-        return bool(NUMBER.unpack_from(self._memory, self._at)[0] == self.began_ns)
+        return bool(NUMBER.unpack_from(self.memory, self.at)[0] == self.began_ns)
 
     def free(self) -> None:
         if self.is_held():
-            NUMBER.pack_into(self._memory, self._at, 0)
+            NUMBER.pack_into(self.memory, self.at, 0)
 
 
 class Slots:
