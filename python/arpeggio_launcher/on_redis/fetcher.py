@@ -68,8 +68,8 @@ class Fetcher:
         self.is_refused = False
         # Whether the latest claim has waited for a step's successor (`successor_claim.py`).
         self.has_waited = False
-        # With other pools, the end of a task does not wake the loop.
-        self._is_prefork = is_prefork
+        # Only with prefork does the end of a task wake the loop.
+        self.is_prefork = is_prefork
         # The step whose successor the next claim may wait for. No connection watches the list until then.
         self._step: Any = None
         # The unread replies to commands that were pipelined ahead of the claim.
@@ -167,9 +167,7 @@ class Fetcher:
             self.request = None
 
     def on_task_ended(self) -> None:
-        """A queue or key at its `maxInFlight` may have a free permit now, or this worker may be
-        able to run a suspect.
-        """
+        """A queue or key at its `maxInFlight` may have a free permit now, or a suspect may be able to run."""
         self._has_ended_since_request = True
         if self.waits_for_capacity or self._step:
             self._wake(True)
@@ -210,7 +208,7 @@ class Fetcher:
     ) -> None:
         delivered = 0
         # Without facts, the lists are empty now, and no limit, key or suspect is involved.
-        may_be_step = self._is_prefork and len(messages) == 1 and not facts and self.idle.only_list(request.queues)
+        may_be_step = self.is_prefork and len(messages) == 1 and not facts and self.idle.only_list(request.queues)
         try:
             if self._plan(request, messages, facts) and not may_be_step:
                 self._block()

@@ -12,7 +12,6 @@ from typing import Any, Callable
 
 from kombu.transport.redis import MultiChannelPoller, Transport
 
-from ..pod import Pod
 from .fetcher import Fetcher
 from .intake import RedisIntake
 
@@ -21,9 +20,8 @@ NEXT_PASS_SECONDS = 0.001
 
 
 class FreeSlots:
-    def __init__(self, intake: RedisIntake, pod: Pod) -> None:
+    def __init__(self, intake: RedisIntake) -> None:
         self._intake = intake
-        self._pod = pod
         self._full_since: float | None = None
         # The active timer: the fetcher for which it was set, and when it fires.
         self._timer: tuple[Fetcher | None, float] = (None, math.inf)
@@ -54,8 +52,7 @@ class FreeSlots:
         if not self._intake.is_closed() and fetcher.channel.qos.can_consume():
             self._full_since = None
             seconds = max(NEXT_PASS_SECONDS, fetcher.due_at - now)
-            # Only with prefork does the end of a task wake the loop.
-            awaits_end = fetcher.waits_for_capacity and self._pod.pool_type != 'prefork'
+            awaits_end = fetcher.waits_for_capacity and not fetcher.is_prefork
             return min(seconds, _tenth_of(now - fetcher.last_taken_at)) if awaits_end else seconds
         self._full_since = self._full_since or now
         return _tenth_of(now - self._full_since)

@@ -85,8 +85,7 @@ class RedisIntake(Intake):
             brpop_start(channel, *args, **kwargs)
         elif fetcher is self.fetcher and time.monotonic() >= fetcher.due_at and not self.is_closed():
             if self._held.is_unsure():
-                with contextlib.suppress(*REDIS_ERRORS):
-                    self.compare_record()
+                self._try_to_compare()
             if not (fetcher.fetch_successor(self.slots()) or fetcher.poll(self._instructions.queue_rules)):
                 self._fetch(fetcher)
 
@@ -94,10 +93,9 @@ class RedisIntake(Intake):
         fetcher = getattr(channel, 'arpeggio_fetcher', None)
         if fetcher is None:
             return brpop_read(channel, **options)
-        fetcher.read(lambda taken: self._deliver(channel, taken))
+        fetcher.read(lambda taken: self._deliver(fetcher, taken))
         if batch_load.sizes and self._held.is_unsure():  # Requeues what `_deliver` has not passed on.
-            with contextlib.suppress(*REDIS_ERRORS):
-                self.compare_record()
+            self._try_to_compare()
         return True
 
     def read_watcher(self, handle: Callable[..., Any], poller: MultiChannelPoller, fileno: int, event: int) -> Any:
@@ -170,8 +168,7 @@ class RedisIntake(Intake):
         for tag in tags:
             virtual.QoS.ack(self._channel.qos, tag)
         self._held.abandon(tags)
-        with contextlib.suppress(*REDIS_ERRORS):
-            self.compare_record()
+        self._try_to_compare()
         return broadcasts
 
     def requeue_lost(self, request: Request, marks: dict[str, Any]) -> bool:
@@ -233,6 +230,10 @@ class RedisIntake(Intake):
         if fetcher and not fetcher.channel.closed:
             self.lost_connection.return_left_behind(fetcher.channel)
 
+    def _try_to_compare(self) -> None:
+        with contextlib.suppress(*REDIS_ERRORS):
+            self.compare_record()
+
     def _free_slots(self) -> float:
         return self.slots() * (self._pod.prefetch if self.prefetches() else 1) - slots_taken_by(state.reserved_requests)
 
@@ -277,17 +278,16 @@ class RedisIntake(Intake):
         is_pure = is_for_batch and batch_load.is_pure
         fetcher.fetch(queues, max(1, limit), len(state.reserved_requests), is_pure, **fields)
 
-    def _deliver(self, channel: Channel, taken: Taken) -> None:
+    def _deliver(self, fetcher: Fetcher, taken: Taken) -> None:
         # While its claim waited, the worker may have lost its free slot, or have been told to leave the queue.
-        if channel.arpeggio_fetcher.has_waited and (self.is_closed() or taken.queue not in channel.active_queues):
+        if fetcher.has_waited and (self.is_closed() or taken.queue not in fetcher.channel.active_queues):
             self._held.abandon([taken.tag])
-            with contextlib.suppress(*REDIS_ERRORS):
-                self.compare_record()
+            self._try_to_compare()
             return
         # A claim for a batch may bring other tasks, which an idle worker should get.
         is_surplus = batch_load.sizes and batch_load.latest_size == 1 and self._free_slots() <= 0
-        if is_surplus and channel.arpeggio_fetcher.request is not self._claim_ahead:
-            channel.arpeggio_fetcher.claim_size = 1
+        if is_surplus and fetcher.request is not self._claim_ahead:
+            fetcher.claim_size = 1
             self._held.abandon([taken.tag])
             return
         self._delivering = (None, taken.tag)
@@ -296,7 +296,7 @@ class RedisIntake(Intake):
             if envelope is None:
                 return
             self._delivering = (envelope, taken.tag)
-            channel.connection._deliver(envelope, taken.queue)
+            fetcher.channel.connection._deliver(envelope, taken.queue)
         except BaseException:
             if self._delivering:
                 self._held.abandon([taken.tag])

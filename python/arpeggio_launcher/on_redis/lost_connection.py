@@ -55,26 +55,24 @@ class LostConnection:
             self._is_restoring = False
             self._held.abandon(tags)
 
-    def require_memory(self, restore: Callable[..., Any], channel: Channel, *args: Any, **kwargs: Any) -> Any:
-        """Of kombu's transaction, a full Dragonfly would run the removal of the message and refuse its push."""
-        if hasattr(channel, 'arpeggio_fetcher'):
-            self._in_flight.client.set(self._in_flight.prefix + 'arp:probe', '', xx=True)
-        return restore(channel, *args, **kwargs)
-
-    def keep_key_queue_position(
+    def prepare_requeue(
         self, restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
     ) -> Any:
-        """Marks a requeued message so that its per-key queue can tell who requeued it.
-
-        Without a count of deaths, the queue assumes that the task requeued its own message. With a count, it needs the
-        message's tag to see that.
-        """
+        if hasattr(channel, 'arpeggio_fetcher'):
+            # Of kombu's transaction, a full Dragonfly would run the removal of the message and refuse its push.
+            self._in_flight.client.set(self._in_flight.prefix + 'arp:probe', '', xx=True)
         headers, (_exchange, queue) = payload.get('headers'), args[:2]
-        if isinstance(headers, dict) and self._instructions.has_key_rules(queue):
-            if self._is_restoring:
-                headers.setdefault(DEATHS_HEADER, [headers.get('retries') or 0, 0])
-            elif self._requeued_tag:
-                headers[YIELDED_HEADER] = self._requeued_tag
+        if isinstance(headers, dict):
+            # Says that the task was not interrupted. Celery marks a message as redelivered, whatever happened to it.
+            if state.should_terminate is None and count_in(headers, DELIVERIES_HEADER) is None:
+                headers[DELIVERIES_HEADER] = [headers.get('retries') or 0, 0]
+            # Tells a per-key queue who requeued the message. Without a count of deaths, the queue assumes that the task
+            # requeued its own message. With a count, it needs the message's tag to see that.
+            if self._instructions.has_key_rules(queue):
+                if self._is_restoring:
+                    headers.setdefault(DEATHS_HEADER, [headers.get('retries') or 0, 0])
+                elif self._requeued_tag:
+                    headers[YIELDED_HEADER] = self._requeued_tag
         return restore(channel, payload, *args, **kwargs)
 
     def return_left_behind(self, channel: Channel) -> None:
@@ -97,13 +95,3 @@ class LostConnection:
                 self._held.abandon([tag])
             finally:
                 self._requeued_tag = None
-
-
-def mark_as_unbegun(
-    restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
-) -> Any:
-    """Says that the task was not interrupted. Celery marks a message as redelivered, whatever happened to it."""
-    headers = payload.get('headers')
-    if state.should_terminate is None and isinstance(headers, dict) and count_in(headers, DELIVERIES_HEADER) is None:
-        headers[DELIVERIES_HEADER] = [headers.get('retries') or 0, 0]
-    return restore(channel, payload, *args, **kwargs)

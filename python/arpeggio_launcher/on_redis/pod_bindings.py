@@ -35,16 +35,10 @@ def bind_under_shared_name(
 
 
 def unbind_direct_queue_at_shutdown(
-    pod: Pod,
-    in_flight: InFlightRecord,
-    bind: Callable[..., None],
-    channel: Channel,
-    exchange: str,
-    routing_key: str,
-    pattern: str,
-    queue: str,
+    pod: Pod, in_flight: InFlightRecord, bind: Callable[..., None], channel: Channel, *binding: str
 ) -> None:
-    bind(channel, exchange, routing_key, pattern, queue)
+    bind(channel, *binding)
+    exchange, routing_key, pattern, queue = binding
     is_of_this_pod = gethostname().partition('.')[0] in pod.command_name  # Other pods need a shared name's entry.
     names = [pod.node_name, *([pod.command_name] if is_of_this_pod else [])]
     if all(queue != worker_direct(name).name for name in names):

@@ -20,7 +20,6 @@ from .closed_sockets import poll_open_sockets, remember_socket
 from .free_slots import FreeSlots
 from .intake import RedisIntake
 from .loop_connection import LoopConnection
-from .lost_connection import mark_as_unbegun
 from .pod_bindings import bind_under_shared_name, unbind_direct_queue_at_shutdown
 
 
@@ -33,13 +32,8 @@ def replacements_for_redis(
     loop_connection: LoopConnection,
     reconnect_soon: Callable[..., None],
 ) -> Iterator[Replacement]:
-    yield from _fetching(pod, intake, entries)
-    yield from _settling(intake)
-    yield from _connections(pod, servers, in_flight, loop_connection, reconnect_soon)
-
-
-def _fetching(pod: Pod, intake: RedisIntake, entries: EntriesOnRedis) -> Iterator[Replacement]:
-    slots = FreeSlots(intake, pod)
+    """Fetching comes first, then the settling of messages, then the connections."""
+    slots, lost = FreeSlots(intake), intake.lost_connection
     # These two claim messages atomically instead of popping them.
     yield wrap('kombu.transport.redis:Channel._brpop_start(self, timeout)', intake.fetch_if_due)
     yield wrap('kombu.transport.redis:Channel._brpop_read(self)', intake.read_reply)
@@ -53,9 +47,6 @@ def _fetching(pod: Pod, intake: RedisIntake, entries: EntriesOnRedis) -> Iterato
     # Skips messages that the claim script has recorded.
     yield wrap('kombu.transport.redis:QoS.append(self, message, delivery_tag)', intake.count_as_delivered)
 
-
-def _settling(intake: RedisIntake) -> Iterator[Replacement]:
-    lost = intake.lost_connection
     # Fills the free slot, and updates the in-flight record.
     yield wrap('kombu.transport.redis:QoS.ack(self, delivery_tag)', intake.fetch_after_ack, lost.remove_now_or_later)
     # Requeues later if the connection is broken.
@@ -67,19 +58,9 @@ def _settling(intake: RedisIntake) -> Iterator[Replacement]:
     # Marks a requeued message, and keeps its position.
     yield wrap(
         'kombu.transport.redis:Channel._do_restore_message(self, payload, exchange, routing_key, pipe, leftmost)',
-        lost.require_memory,
-        mark_as_unbegun,
-        lost.keep_key_queue_position,
+        lost.prepare_requeue,
     )
 
-
-def _connections(
-    pod: Pod,
-    servers: Servers,
-    in_flight: InFlightRecord,
-    loop_connection: LoopConnection,
-    reconnect_soon: Callable[..., None],
-) -> Iterator[Replacement]:
     # Opens no connection for consuming until the channel consumes.
     yield wrap('kombu.transport.redis:Channel.__init__(self)', ping_on_publishing_connection)
     # Gives the channels one connection for what the main loop sends.
