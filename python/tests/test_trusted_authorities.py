@@ -1,7 +1,7 @@
 import os
 from pathlib import Path
 
-from arpeggio_launcher.connections.trusted_authorities import TrustedAuthorities
+from arpeggio_launcher.connections.certificate_rules import TrustedAuthorities
 
 
 def test_the_ca_bundle_has_the_public_cas_and_the_latest_ca_from_the_secret(tmp_path, monkeypatch):

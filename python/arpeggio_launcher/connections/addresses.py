@@ -12,5 +12,9 @@ def addresses_of(broker_url: str) -> set[tuple[object, ...]]:
 
 def address_of(connection: Connection) -> tuple[object, ...]:
     """Normalizes the address, because kombu fills in the default port and resolves localhost when it connects."""
-    host = '127.0.0.1' if connection.hostname == 'localhost' else connection.hostname
-    return host, None if connection.port in (5671, 5672) else connection.port, connection.virtual_host or '/'
+    port = None if connection.port in (5671, 5672) else connection.port
+    return plain_host(connection.hostname), port, connection.virtual_host or '/'
+
+
+def plain_host(name: str | None) -> str:
+    return '127.0.0.1' if name == 'localhost' else (name or '').lower()

@@ -7,6 +7,7 @@ servers are not affected.
 
 from __future__ import annotations
 
+import contextlib
 import os
 import re
 from typing import Any, Callable, Dict, Hashable, Tuple
@@ -20,6 +21,7 @@ from redis.exceptions import ConnectionError as RedisConnectionError
 from redis.sentinel import SentinelManagedConnection
 
 from ..pod import Pod
+from .addresses import address_of, plain_host
 from .servers import Servers, split_urls
 
 Account = Tuple[str, str]
@@ -78,7 +80,7 @@ class ChangingServers:
 
     def connect_to_rabbitmq(self, establish: Callable[..., Any], transport: Any) -> Any:
         client = transport.client
-        address = _rabbitmq_address(client)
+        address = address_of(client)
         if not self._is_own(address, client, (client.userid or 'guest', client.password or 'guest')):
             return establish(transport)
         while True:
@@ -107,7 +109,7 @@ class ChangingServers:
         if isinstance(connection, SentinelManagedConnection):
             address: Hashable = (connection.connection_pool.service_name, int(connection.db or 0))
         elif hasattr(connection, 'port'):
-            address = (_host(connection.host), int(connection.port), int(connection.db or 0))
+            address = (plain_host(connection.host), int(connection.port), int(connection.db or 0))
         else:
             return None  # A socket file.
         is_own = self._is_own(address, connection, (connection.username or '', connection.password or ''))
@@ -121,10 +123,8 @@ class ChangingServers:
 
     def _read_again(self, address: Hashable) -> None:
         """Rereads the account from the Secret. If the Secret now names another server, the old account stays."""
-        try:
+        with contextlib.suppress(KeyError, ValueError):
             self._current[address] = _accounts_of(Servers(self._pod, {}))[address]
-        except (KeyError, ValueError):
-            return
 
 
 def _accounts_of(servers: Servers) -> Accounts:
@@ -132,30 +132,20 @@ def _accounts_of(servers: Servers) -> Accounts:
     if not servers.is_rabbitmq:
         return {**accounts, **_redis_accounts(servers.broker_url, servers.broker_sentinels)}
     broker = BrokerConnection(servers.broker_url)
-    return {**accounts, _rabbitmq_address(broker): (broker.userid or 'guest', broker.password or 'guest')}
+    return {**accounts, address_of(broker): (broker.userid or 'guest', broker.password or 'guest')}
 
 
 def _redis_accounts(url: str, sentinels: dict[str, Any]) -> Accounts:
-    addresses = split_urls(url) if url.lower().startswith(('redis', 'sentinel')) else []
-    if not addresses:
+    if not url.lower().startswith(('redis', 'sentinel')):
         return {}
+    addresses = split_urls(url)
     first = addresses[0]
     db, account = int(first.path.strip('/') or 0), (unquote(first.username or ''), unquote(first.password or ''))
     if not sentinels:
-        return {(_host(first.hostname), first.port or 6379, db): account}
+        return {(plain_host(first.hostname), first.port or 6379, db): account}
     own = sentinels['sentinel_kwargs']
     accounts: Accounts = {
-        (_host(each.hostname), each.port or 26379, 0): (own.get('username', ''), own.get('password', ''))
+        (plain_host(each.hostname), each.port or 26379, 0): (own.get('username', ''), own.get('password', ''))
         for each in addresses
     }
     return {**accounts, (sentinels['master_name'], db): account}
-
-
-def _rabbitmq_address(client: BrokerConnection) -> Hashable:
-    """kombu fills in the default port when it connects."""
-    return _host(client.hostname), None if client.port in (5671, 5672) else client.port, client.virtual_host or '/'
-
-
-def _host(name: str | None) -> str:
-    """kombu replaces localhost by its address."""
-    return '127.0.0.1' if name == 'localhost' else (name or '').lower()

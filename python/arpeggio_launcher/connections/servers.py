@@ -17,8 +17,8 @@ from arpeggio_celery.direct_rule import broker_prefix
 from arpeggio_celery.redis_deadlines import add_deadlines
 
 from ..pod import Pod
+from .certificate_rules import TrustedAuthorities
 from .plain_url import escaped_url, plain_url
-from .trusted_authorities import TrustedAuthorities
 from .untraced_redis import UntracedRedis
 
 TIMEOUTS = {'socket_timeout': 5, 'socket_connect_timeout': 5}
