@@ -11,9 +11,12 @@ from __future__ import annotations
 
 import os
 import threading
-from typing import TYPE_CHECKING, Any, Callable, Sequence
+from typing import Any, Callable, Sequence
 
 from celery import current_task
+from celery.backends.redis import RedisBackend
+from kombu.transport.redis import Channel
+from redis import Connection, ConnectionPool, Redis
 from redis.exceptions import ConnectionError as RedisConnectionError
 from redis.exceptions import ResponseError
 
@@ -36,11 +39,6 @@ from .refused_calls import (
     run_in_script,
 )
 from .time_limits import MemoryWaits
-
-if TYPE_CHECKING:
-    from celery.backends.redis import RedisBackend
-    from kombu.transport.redis import Channel
-    from redis import Connection, ConnectionPool, Redis
 
 FIRST_PAUSE_SECONDS, MAX_PAUSE_SECONDS = 0.1, 2.0
 PUSH_COMMANDS = ('LPUSH', 'RPUSH')

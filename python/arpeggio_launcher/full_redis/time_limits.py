@@ -6,7 +6,6 @@ see `coroutines/memory_waits.py`. A batch restarts the limits in the same way fo
 
 from __future__ import annotations
 
-import contextlib
 import mmap
 import os
 import sys
@@ -30,8 +29,14 @@ class MemoryWaits:
 
     def sleep(self, seconds: float) -> None:
         self._ends[os.getpid() % SLOTS] = time.monotonic() + seconds
-        with suspend_gevent_limit():
+        limit = _gevent_limit()
+        if limit is not None:
+            limit.cancel()
+        try:
             sleep_for_memory(self._pool_type, seconds)
+        finally:
+            if limit is not None:
+                limit.start()
 
     def restart_limits(self) -> None:
         """Gives the current job its whole time limits again."""
@@ -84,7 +89,7 @@ class MemoryWaits:
 def apply_with_gevent_limit(
     apply: Callable[..., Any], *args: Any, timeout: float, timeout_callback: Callable[..., Any], **kwargs: Any
 ) -> Any:
-    """Runs a task under a timer that `suspend_gevent_limit` can reach. Celery still handles its expiry."""
+    """Runs a task under a timer that `MemoryWaits.sleep` can suspend. Celery still handles its expiry."""
 
     def on_expiry(is_soft: bool, _: None) -> Any:
         _set_gevent_limit(None)
@@ -114,15 +119,3 @@ def _set_gevent_limit(seconds: float | None) -> None:
     if limit is not None:
         limit.close()
     gevent.getcurrent().arpeggio_time_limit = gevent.Timeout.start_new(seconds) if seconds else None
-
-
-@contextlib.contextmanager
-def suspend_gevent_limit() -> Iterator[None]:
-    limit = _gevent_limit()
-    if limit is not None:
-        limit.cancel()
-    try:
-        yield
-    finally:
-        if limit is not None:
-            limit.start()

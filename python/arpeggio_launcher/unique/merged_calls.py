@@ -9,7 +9,7 @@ individual call still happens: its result is stored, and its callbacks, chain, c
 from __future__ import annotations
 
 import time
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from billiard.einfo import ExceptionInfo
 from celery import Task, group, signals, states
@@ -36,9 +36,7 @@ from ..shared_with_operator import (
 )
 from ..user_app.app_locks import release_singleton_lock
 from .outcome import NOT_SHARED_BASES, Outcome, OutcomeNotShared, outcome_in
-
-if TYPE_CHECKING:
-    from .primary_calls import PrimaryCalls
+from .primary_calls import PrimaryCalls
 
 
 class MergedFailure(Exception):
@@ -57,7 +55,57 @@ class MergedCalls:
         if not fields or MERGED_HEADER not in fields:
             return call(task, task_id, args, kwargs, fields)
         request = Context(fields, args=args, kwargs=kwargs, called_directly=False)
-        return _trace_merged(self._primary_calls, self._claim_success, task, request)
+        began = time.monotonic()
+        try:
+            is_binary, encodes_arrays = bool(request.get(BINARY_HEADER)), bool(request.get(ARRAYS_HEADER))
+            outcome = outcome_in(request.get(MERGED_HEADER), task, is_binary, encodes_arrays=encodes_arrays)
+            edit_state(request).merged_into = outcome.into
+        except DecodeError as error:
+            outcome = Outcome('an unknown task', states.FAILURE, error)
+        about = {'sender': task, 'task_id': request.id, 'task': task, 'args': request.args, 'kwargs': request.kwargs}
+        _task_stack.push(task)
+        task.request_stack.push(request)
+        try:
+            signals.task_prerun.send(**about)
+            task.app.loader.on_task_init(request.id, task)
+            # The merged call may be a task in the replacement of another unique call.
+            self._primary_calls.report(task, request, None if outcome.status == states.REVOKED else outcome)
+            outcome = self._end(task, request, outcome)
+        finally:
+            signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)
+            _task_stack.pop()
+            task.request_stack.pop()
+            _clean_up(task, request)
+        trace.logger.info('Task %s[%s] was merged into %s: %s', task.name, request.id, outcome.into, outcome.status)
+        seconds = time.monotonic() - began
+        if outcome.status == states.SUCCESS:
+            return trace.trace_ok_t(outcome.result, None, seconds, saferepr(outcome.result, task.resultrepr_maxsize))
+        return trace.trace_ok_t(_info_of(outcome), trace.TraceInfo(outcome.status, outcome.result), seconds, None)
+
+    def _end(self, task: Task, request: Context, outcome: Outcome) -> Outcome:
+        # Later releases store a result if the message asks for it.
+        is_ignored = getattr(trace, 'get_actual_ignore_result', lambda *_: task.ignore_result)(task, request)
+        try:
+            if outcome.status == states.SUCCESS:
+                add_children(task)
+                self._claim_success(task)
+                _send_what_follows(task, request, outcome.result)
+                task.backend.mark_as_done(request.id, outcome.result, request, not is_ignored)
+            elif outcome.status == states.REVOKED:
+                task.backend.mark_as_revoked(request.id, 'revoked', request=request, store_result=not is_ignored)
+            elif outcome.stored_state:
+                _store_own_end(task, outcome)
+        except Exception as error:
+            trace.logger.exception(
+                'Task %s[%s] could not be completed with the outcome of %s', task.name, request.id, outcome.into
+            )
+            outcome = Outcome(outcome.into, states.FAILURE, error, ExceptionInfo().traceback)
+        if outcome.status == states.FAILURE:
+            stores = not is_ignored or task.store_errors_even_if_ignored
+            task.backend.mark_as_failure(
+                request.id, outcome.result, outcome.traceback, request=request, store_result=stores
+            )
+        return outcome
 
 
 def add_primary_id(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
@@ -70,63 +118,6 @@ def add_primary_id(get_meta: Callable[..., Any], *args: Any, **kwargs: Any) -> A
     if isinstance(error, dict) and error.get('exc_type') == OutcomeNotShared.__name__:
         meta['result'] = {**error, **NOT_SHARED_BASES}
     return {**meta, MERGED_INTO_FIELD: into}
-
-
-def _trace_merged(
-    primary_calls: PrimaryCalls, claim_success: Callable[[Task], None], task: Task, request: Context
-) -> Any:
-    began = time.monotonic()
-    try:
-        is_binary, encodes_arrays = bool(request.get(BINARY_HEADER)), bool(request.get(ARRAYS_HEADER))
-        outcome = outcome_in(request.get(MERGED_HEADER), task, is_binary, encodes_arrays=encodes_arrays)
-        edit_state(request).merged_into = outcome.into
-    except DecodeError as error:
-        outcome = Outcome('an unknown task', states.FAILURE, error)
-    about = {'sender': task, 'task_id': request.id, 'task': task, 'args': request.args, 'kwargs': request.kwargs}
-    _task_stack.push(task)
-    task.request_stack.push(request)
-    try:
-        signals.task_prerun.send(**about)
-        task.app.loader.on_task_init(request.id, task)
-        # The merged call may be a task in the replacement of another unique call.
-        primary_calls.report(task, request, None if outcome.status == states.REVOKED else outcome)
-        outcome = _end(claim_success, task, request, outcome)
-    finally:
-        signals.task_postrun.send(**about, retval=outcome.result, state=outcome.status)
-        _task_stack.pop()
-        task.request_stack.pop()
-        _clean_up(task, request)
-    trace.logger.info('Task %s[%s] was merged into %s: %s', task.name, request.id, outcome.into, outcome.status)
-    seconds = time.monotonic() - began
-    if outcome.status == states.SUCCESS:
-        return trace.trace_ok_t(outcome.result, None, seconds, saferepr(outcome.result, task.resultrepr_maxsize))
-    return trace.trace_ok_t(_info_of(outcome), trace.TraceInfo(outcome.status, outcome.result), seconds, None)
-
-
-def _end(claim_success: Callable[[Task], None], task: Task, request: Context, outcome: Outcome) -> Outcome:
-    # Later releases store a result if the message asks for it.
-    is_ignored = getattr(trace, 'get_actual_ignore_result', lambda *_: task.ignore_result)(task, request)
-    try:
-        if outcome.status == states.SUCCESS:
-            add_children(task)
-            claim_success(task)
-            _send_what_follows(task, request, outcome.result)
-            task.backend.mark_as_done(request.id, outcome.result, request, not is_ignored)
-        elif outcome.status == states.REVOKED:
-            task.backend.mark_as_revoked(request.id, 'revoked', request=request, store_result=not is_ignored)
-        elif outcome.stored_state:
-            _store_own_end(task, outcome)
-    except Exception as error:
-        trace.logger.exception(
-            'Task %s[%s] could not be completed with the outcome of %s', task.name, request.id, outcome.into
-        )
-        outcome = Outcome(outcome.into, states.FAILURE, error, ExceptionInfo().traceback)
-    if outcome.status == states.FAILURE:
-        stores = not is_ignored or task.store_errors_even_if_ignored
-        task.backend.mark_as_failure(
-            request.id, outcome.result, outcome.traceback, request=request, store_result=stores
-        )
-    return outcome
 
 
 def _send_what_follows(task: Task, request: Context, value: object) -> None:

@@ -11,7 +11,7 @@ from __future__ import annotations
 import contextlib
 import sys
 import traceback
-from typing import TYPE_CHECKING, Any, Callable, Iterator, Mapping
+from typing import Any, Callable, Iterator, Mapping
 
 from billiard.exceptions import TimeLimitExceeded, WorkerLostError
 from celery import Task, states
@@ -27,6 +27,7 @@ from kombu.message import Message
 
 from ..connections.redis_errors import is_temporary_refusal
 from ..connections.refused_writes import refused_writes
+from ..consuming.in_flight_record import InFlightRecord
 from ..context_state import edit_state, read_state
 from ..ending import Ending, replacement_in
 from ..large_values.results import ValueNotStored
@@ -47,9 +48,6 @@ from .awaiting_calls import (
 )
 from .outcome import NotShared, Outcome, text_of, text_of_unshared
 from .watcher import Watcher
-
-if TYPE_CHECKING:
-    from ..consuming.in_flight_record import InFlightRecord
 
 # Unique tasks may replace each other without end, and every message of a replacement lists the calls that wait for it.
 MAX_NESTED_CALLS = 32

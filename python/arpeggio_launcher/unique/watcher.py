@@ -14,7 +14,7 @@ import threading
 import time
 from dataclasses import dataclass, field
 from datetime import datetime, timezone
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from celery import Task, states
 from celery.backends.base import DisabledBackend
@@ -24,15 +24,13 @@ from kombu.utils.functional import maybe_list
 
 from .. import shared_with_operator as shared
 from ..consuming.call_state import state_of
+from ..consuming.in_flight_record import InFlightRecord
+from ..ending import Ending
 from ..pod import Pod
 from ..pod_status import log
 from .awaiting_calls import LAST, AwaitingCall, awaiting_calls_of, is_awaited
 from .outcome import NotShared, Outcome
 from .state_copies import copy_state, store_revoked
-
-if TYPE_CHECKING:
-    from ..consuming.in_flight_record import InFlightRecord
-    from ..ending import Ending
 
 POLL_SECONDS = shared.PRIMARY_POLL_MS / 1000
 # The thread pauses after each batch of polls, so that it takes a fifth of the process's time at most.

@@ -9,29 +9,26 @@ declines or fails, `step_endings.py` claims, sends and stores one after the othe
 from __future__ import annotations
 
 import json
-from typing import TYPE_CHECKING, Any, Callable, Iterator, NamedTuple
+from typing import Any, Callable, Iterator, NamedTuple
 
 from celery import Task, states
 from celery.app.task import Context
+from celery.backends.redis import RedisBackend
 from kombu.exceptions import EncodeError
 from kombu.utils.encoding import ensure_bytes
+from redis import Redis
 
 from arpeggio_celery.prepared import ORIGINAL_OPTION
 from arpeggio_celery.shared_with_operator import PREPARED_OPTION
 
 from ..connections.redis_errors import REDIS_ERRORS
+from ..connections.servers import Servers
 from ..large_values.results import may_be_stored
 from ..request_placeholders.successors import has_edited_successors
 from ..results.one_trip_results import OneTripResults, encode_result, stores_as_celery_does
 from ..results.result_store import call_with_retries
 from ..results.step_claims import SUCCEEDED, CanvasStep, request_of_run, seconds_of_copy
 from ..shared_with_operator import END_STEPS_LUA, MAX_ONE_TRIP_RESULT_BYTES
-
-if TYPE_CHECKING:
-    from celery.backends.redis import RedisBackend
-    from redis import Redis
-
-    from ..connections.servers import Servers
 
 
 class HeldMessage(NamedTuple):

@@ -16,12 +16,15 @@ from __future__ import annotations
 
 import contextlib
 import functools
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
+from celery import Celery, Task
 from celery.app import trace
+from celery.app.amqp import AMQP
 from celery.app.task import Context
 from celery.canvas import Signature
-from kombu import Queue, serialization
+from kombu import Producer, Queue, serialization
+from redis import Redis
 
 from arpeggio_celery.ignored_results import IGNORED_HEADER
 from arpeggio_celery.prepared import ORIGINAL_OPTION, message_of
@@ -31,16 +34,9 @@ from arpeggio_celery.shared_with_operator import PREPARED_OPTION
 from ..connections.redis_errors import REDIS_ERRORS
 from ..context_state import read_state
 from ..results.step_claims import canvas_step_of
+from ..sending.retrying_publisher import RetryingPublisher
 from .one_trip_steps import HeldMessage
 from .step_endings import STEP_HEADERS, StepEndings
-
-if TYPE_CHECKING:
-    from celery import Celery, Task
-    from celery.app.amqp import AMQP
-    from kombu import Producer
-    from redis import Redis
-
-    from ..sending.retrying_publisher import RetryingPublisher
 
 # The options that give a task's position in its canvas. Celery adds some of them as it sends a group or a chord.
 POSITION_OPTIONS = (

@@ -12,7 +12,7 @@ from __future__ import annotations
 
 from operator import length_hint
 from traceback import format_exc
-from typing import TYPE_CHECKING, Any, Callable, Mapping
+from typing import Any, Callable, Mapping
 
 from billiard.exceptions import Terminated, WorkerLostError
 from celery import Task, states
@@ -22,9 +22,13 @@ from celery.app.task import Context
 from celery.backends.base import Backend
 from celery.canvas import Signature
 from celery.exceptions import ChordError, NotRegistered, Reject
+from celery.worker.consumer import Consumer
+from celery.worker.request import Request
 from kombu.exceptions import EncodeError
+from kombu.message import Message
 
 from ..context_state import edit_state, read_state
+from ..ending import Ending
 from ..replacing import Wrapper
 from ..request_placeholders import placeholders
 from ..request_placeholders.children import add_children
@@ -49,13 +53,6 @@ from ..results.step_claims import (
 )
 from ..shared_with_operator import CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER
 from .one_trip_steps import OneTripSteps, PendingEnd
-
-if TYPE_CHECKING:
-    from celery.worker.consumer import Consumer
-    from celery.worker.request import Request
-    from kombu.message import Message
-
-    from ..ending import Ending
 
 STEP_HEADERS = (KEY_HEADER, CANVAS_HEADER, STEP_ID_HEADER)
 # Only the engine knows what follows these errors. For example, it repeats an attempt whose process was lost.
