@@ -10,10 +10,10 @@ import contextlib
 import threading
 from typing import Any, Callable, Iterator, NamedTuple, Sequence
 
-from kombu import Connection, Producer, Queue
+from kombu import Producer, Queue
 from kombu.utils.encoding import ensure_bytes
 
-from ..connections.addresses import address_of
+from ..connections.addresses import address_of, addresses_of
 
 
 class Captured(NamedTuple):
@@ -46,7 +46,7 @@ class Captured(NamedTuple):
 
 class Capture:
     def __init__(self, broker_url: str) -> None:
-        self._own_addresses = {address_of(Connection(url)) for url in broker_url.split(';')}
+        self._own_addresses = addresses_of(broker_url)
         self._of_thread = threading.local()
 
     @contextlib.contextmanager

@@ -53,7 +53,9 @@ class GuardedScheduler:
         self._check_for_exit()
         try:
             if self._sender.hold():
-                self._rebuild_heap()
+                self._one_offs.take()  # Another pod may have sent them since.
+                self._scheduler._heap = None  # The scheduler builds it again, from the reloaded cursors.
+                self._tick_at = 0
             if time.monotonic() >= self._tick_at:
                 self._tick(tick)
                 self._record_saved_one_offs()
@@ -183,8 +185,3 @@ class GuardedScheduler:
                 self._adopt(entry)
                 if not entry.is_due()[0]:
                     self._sender.move(name, after_deadline(cursor, entry, moment))
-
-    def _rebuild_heap(self) -> None:
-        self._one_offs.take()  # Another pod may have sent them since.
-        self._scheduler._heap = None
-        self._tick_at = 0

@@ -44,16 +44,14 @@ class Publisher:
 
     def pack(self, messages: Sequence[Captured]) -> MessageBatch:
         """Declares the queues and finds the lists, as a publisher does. It sends nothing."""
-        self._afterwards = [functools.partial(self._publish, each) for each in messages if self.is_event(each)]
-        tasks = [each for each in messages if not self.is_event(each)]
+        events = [each for each in messages if each.exchange == self._event_exchange]
+        tasks = [each for each in messages if each.exchange != self._event_exchange]
+        self._afterwards = [functools.partial(self._publish, each) for each in events]
         for message in tasks:
             self._declare(message)
         if self._servers.is_rabbitmq:
             return MessageBatch(outbox=dumps([_stored(each) for each in tasks]) if tasks else '')
         return MessageBatch(pushes=self._route(tasks))
-
-    def is_event(self, message: Captured) -> bool:
-        return bool(message.exchange == self._event_exchange)
 
     def send_afterwards(self) -> None:
         for send in self._afterwards:

@@ -42,7 +42,6 @@ class Sender:
         self._texts: dict[str, str] = {}
         self._outbox: dict[str, _Unconfirmed] = {}
         self._is_loaded = False
-        self._is_online = False
         self._problem = ''
 
     def hold(self) -> bool:
@@ -50,15 +49,15 @@ class Sender:
         try:
             was_free = self._state_store.hold(self._problem)
         except Superseded:
-            self._go_online()
+            mark_online()
             raise
-        self._go_online()
+        mark_online()
         if self._is_loaded and not was_free:
             return False
-        self._texts = self._state_store.read_cursors()
+        self._texts = self._state_store.read('cursors')
         cursors = {name: cursor_in(text) for name, text in self._texts.items()}
         self.cursors = {name: cursor for name, cursor in cursors.items() if cursor}
-        stored = self._state_store.read_outbox().items()
+        stored = self._state_store.read('outbox').items()
         self._outbox = {name: _Unconfirmed(text, messages_in(text), may_be_copy=True) for name, text in stored}
         self._is_loaded = True
         return True
@@ -155,8 +154,3 @@ class Sender:
             log(problem)
         self._problem = problem
         return problem
-
-    def _go_online(self) -> None:
-        if not self._is_online:
-            self._is_online = True
-            mark_online()

@@ -77,7 +77,7 @@ class StateStore:
         self._client = client
         self._pod = pod
         # The keys name the app and not the pool: two pools with one app must not both send its schedule.
-        self._keys = [f'{prefix}{BEAT_KEY}{app_name}:{part}' for part in ('lease', 'cursors', 'outbox')]
+        self._keys = {part: f'{prefix}{BEAT_KEY}{app_name}:{part}' for part in ('lease', 'cursors', 'outbox')}
         self._script = client.register_script(SCRIPT)
 
     def hold(self, problem: str) -> bool:
@@ -88,13 +88,11 @@ class StateStore:
     def release(self) -> None:
         self._call('release', [])
 
-    def read_cursors(self) -> dict[str, str]:
-        return self._read(self._keys[1])
+    def read(self, part: str) -> dict[str, str]:
+        """The texts in `cursors` or `outbox`, by the name of their entry."""
+        return {name.decode(): text.decode() for name, text in self._client.hscan_iter(self._keys[part], count=1000)}
 
-    def read_outbox(self) -> dict[str, str]:
-        return self._read(self._keys[2])
-
-    def move(self, name: str, before: str, after: str, batch: MessageBatch = EMPTY_BATCH) -> None:
+    def move(self, name: str, before: str, after: str, batch: MessageBatch) -> None:
         """Replaces a cursor and stores the messages, all or nothing. '' is no cursor. Raises `Superseded`."""
         texts = [text for _, text in batch.pushes]
         self._call('move', [name, before, after, batch.outbox, *texts], [key for key, _ in batch.pushes])
@@ -106,11 +104,8 @@ class StateStore:
         """After a fail-over, an open connection may still lead to the former primary."""
         self._client.connection_pool.disconnect()
 
-    def _read(self, key: str) -> dict[str, str]:
-        return {name.decode(): text.decode() for name, text in self._client.hscan_iter(key, count=1000)}
-
     def _call(self, operation: str, args: Sequence[str | int], lists: Sequence[str] = ()) -> str:
-        reply: str = self._script(keys=[*self._keys, *lists], args=[operation, self._pod.uid, *args]).decode()
+        reply: str = self._script(keys=[*self._keys.values(), *lists], args=[operation, self._pod.uid, *args]).decode()
         if reply == 'Other':
             raise Superseded
         return reply
