@@ -34,11 +34,9 @@ def call_with_own_exception(
         return call_errbacks(backend, request, exc, traceback)
     # Celery makes a new exception at each read.
     meta, again = (backend.get_task_meta(hint['stored']) for _ in range(2))
-    if not isinstance(again['result'], BaseException):  # It has expired since the carrier read it.
-        return call_errbacks(backend, request, exc, traceback)
-    return call_errbacks(
-        backend, request, _errback_exception(meta['result'], again['result'], hint), meta.get('traceback')
-    )
+    if isinstance(again['result'], BaseException):  # Otherwise it has expired since the carrier read it.
+        exc, traceback = _errback_exception(meta['result'], again['result'], hint), meta.get('traceback')
+    return call_errbacks(backend, request, exc, traceback)
 
 
 def quiet_carriers() -> None:

@@ -19,7 +19,6 @@ class Replacement:
 
         A function is declared with the leading parameters that it has in all supported releases, as `name(self, sig)`.
         """
-        self.declaration = declaration
         self.make = make
         self.target, _, parameters = declaration.rstrip(')').partition('(')
         self.parameters = parameters.replace(',', '').split()

@@ -16,6 +16,7 @@ from celery.utils.dispatch import Signal
 
 from ..pod import Pod
 from ..pod_status import mark_online, refuse
+from ..raised_errors import message_of
 from ..shared_with_operator import UNFIT_EXIT_CODE
 from .cuda_start import CudaStart
 from .loading_processes import LoadingProcesses, is_pool_process
@@ -164,7 +165,5 @@ def _first_error(signal: str, responses: list[tuple[object, object]]) -> str:
 
 def _describe(event: str, error: Exception) -> str:
     """The exception's text comes after the first colon, where the operator cuts it off for `showResults: false`."""
-    text = f'{event} {type(error).__name__}'
-    with contextlib.suppress(Exception):  # The exception's `__str__` is the app's code.
-        text += f': {error}' if str(error) else ''
-    return text[:MAX_ERROR_CHARACTERS]
+    text, message = f'{event} {type(error).__name__}', message_of(error)
+    return (f'{text}: {message}' if message else text)[:MAX_ERROR_CHARACTERS]

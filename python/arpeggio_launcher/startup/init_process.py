@@ -15,7 +15,7 @@ def fork_worker(stop_marker: str) -> None:
     """Returns only in the worker. The pod's preStop hook creates the marker (`operator/desired/deployment.ts`)."""
     signals = {signal.SIGCHLD, signal.SIGTERM, signal.SIGINT, signal.SIGQUIT, signal.SIGUSR1, signal.SIGUSR2}
     mask = signal.pthread_sigmask(signal.SIG_BLOCK, signals)
-    if _remove(stop_marker):
+    if take_marker(stop_marker):
         os._exit(128 + signal.SIGTERM)
     # Process 1 may be a wrapper that reaps nothing.
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1)
@@ -28,7 +28,7 @@ def fork_worker(stop_marker: str) -> None:
         if received == signal.SIGCHLD:
             _reap(worker)
         else:
-            _remove(stop_marker)  # After a failed liveness probe, the next container has the same /tmp.
+            take_marker(stop_marker)  # After a failed liveness probe, the next container has the same /tmp.
             os.kill(worker, received)
 
 
@@ -41,7 +41,8 @@ def _reap(worker: int) -> None:
             os._exit(128 + os.WTERMSIG(status) if os.WIFSIGNALED(status) else os.WEXITSTATUS(status))
 
 
-def _remove(path: str) -> bool:
+def take_marker(path: str) -> bool:
+    """Removes the file, and returns whether it was there."""
     with contextlib.suppress(OSError):
         os.unlink(path)
         return True

@@ -15,6 +15,7 @@ from typing import Callable
 from ..pod import Pod
 from ..pod_status import log, refuse
 from ..shared_with_operator import UNFIT_EXIT_CODE
+from .init_process import take_marker
 
 POLL_SECONDS = 3
 
@@ -22,7 +23,8 @@ POLL_SECONDS = 3
 def refuse_while(pod: Pod, reason: str, find_problem: Callable[[], str | None]) -> None:
     """Returns when the problem is gone. `reason` becomes the reason of the pool's condition Ready."""
     mark = os.path.join(pod.state_folder, f'arpeggio-{pod.uid}-{reason}')
-    has_reported = _take(mark)
+    # If the kubelet kills the waiting container, the next one has to report the cause again.
+    has_reported = take_marker(mark)
     problem = find_problem()
     if problem and not has_reported:
         # Exit only if the marker file can be written. Otherwise every start would exit.
@@ -40,12 +42,3 @@ def wait_while(find_problem: Callable[[], str | None]) -> None:
             log(f'the pod is waiting, because {problem}')
         time.sleep(POLL_SECONDS)
         problem, logged = find_problem(), problem
-
-
-def _take(mark: str) -> bool:
-    """Removes the marker: if the kubelet kills the waiting container, the next one has to report the cause again."""
-    try:
-        os.remove(mark)
-    except OSError:
-        return False
-    return True

@@ -6,13 +6,12 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any
+from typing import Any
+
+from celery import Task
+from celery.app.task import Context
 
 from .signatures import signature_of
-
-if TYPE_CHECKING:
-    from celery import Task
-    from celery.app.task import Context
 
 # By package and base class: the method that makes the key of a lock.
 KEY_METHODS = {('celery_once', 'QueueOnce'): 'get_key', ('celery_singleton', 'Singleton'): 'generate_lock'}

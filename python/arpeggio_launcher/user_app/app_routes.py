@@ -29,8 +29,6 @@ class AppRoutes:
         self._router = app.amqp.Router(self.queues)
         self._listed = list(self.queues) if app.conf.task_queues else []
         self.default_queue: str = app.conf.task_default_queue
-        # By the name of the task: the fields of `ReportedRoute` in `core/runs/from-celery/app/declared-options.ts`.
-        self.tasks: dict[str, dict[str, Any]]
         tasks = {name: task for name, task in sorted(app.tasks.items()) if not name.startswith('celery.')}
         routes: dict[str, dict[str, Any]] = {}
         is_late, has_ended = threading.Event(), threading.Event()
@@ -47,6 +45,7 @@ class AppRoutes:
         threading.Thread(target=route_all, daemon=True).start()
         has_ended.wait(MAX_SECONDS)  # From Python 3.13 on, eventlet's `Thread.join` raises if its timeout passes.
         is_late.set()
+        # By the name of the task: the fields of `ReportedRoute` in `core/runs/from-celery/app/declared-options.ts`.
         self.tasks = {name: routes.get(name, {'doubt': 'the router timed out'}) for name in tasks}
 
     def queue_names(self) -> set[str]:
@@ -133,7 +132,7 @@ def _receives(queue: Queue, exchange: str, key: str | None) -> bool:
     )
 
 
-class _NoArguments(tuple):  # type: ignore[type-arg]
+class _RecordsReads:
     """Empty arguments that record when a router reads them. Its route then applies to some calls only."""
 
     is_read = False
@@ -146,30 +145,20 @@ class _NoArguments(tuple):  # type: ignore[type-arg]
         self.is_read = True
         return iter(())
 
-    def __getitem__(self, at: Any) -> Any:
-        self.is_read = True
-        return super().__getitem__(at)
-
     def __contains__(self, _value: object) -> bool:
         self.is_read = True
         return False
 
 
-class _NoKeywords(Mapping[str, Any]):
-    """The same for keyword arguments."""
+class _NoArguments(_RecordsReads, tuple):  # type: ignore[type-arg]
+    def __getitem__(self, at: Any) -> Any:
+        self.is_read = True
+        return super().__getitem__(at)
 
-    is_read = False
 
+class _NoKeywords(_RecordsReads, Mapping[str, Any]):
     def __bool__(self) -> bool:
         return True  # Celery would replace a falsy value with a plain dictionary.
-
-    def __len__(self) -> int:
-        self.is_read = True
-        return 0
-
-    def __iter__(self) -> Iterator[str]:
-        self.is_read = True
-        return iter(())
 
     def __getitem__(self, key: str) -> Any:
         self.is_read = True
