@@ -7,7 +7,7 @@ export const APP_REPORT_SECONDS = 30;
 /** How many distinct reports a broker retains. The pods of a pool all make the same one. */
 export const MAX_WIRE_FORMATS = 500;
 
-/** Routes messages from a RabbitMQ exchange to a queue (`user_app/app_bindings.py` of the launcher). */
+/** Routes messages from a RabbitMQ exchange to a queue (`settings/wire_format.py` of the launcher). */
 export interface QueueBinding {
   readonly exchange: string;
   readonly key: string;

@@ -8,9 +8,8 @@ import os
 import signal
 import sys
 
-from .shared_with_operator import DESCRIBE_OPTION, GKE_DRIVER_FOLDER
+from .shared_with_operator import DESCRIBE_OPTION, DESCRIPTION_BEGUN, GKE_DRIVER_FOLDER
 from .startup.image_check import import_celery, refuse_release, require_python
-from .startup.process_title import show_celery_command
 
 
 def main() -> None:
@@ -24,11 +23,13 @@ def main() -> None:
         from .gpus.search_path import use_gke_driver
 
         use_gke_driver(pod.gpus.get('gkeFolder', GKE_DRIVER_FOLDER))
-    from .startup.restart import Command
+    from .startup.restart import Command, show_celery_command
 
     command = Command()
     show_celery_command(sys.argv[1:])
     if sys.argv[1:2] == [DESCRIBE_OPTION]:
+        print('\n' + DESCRIPTION_BEGUN, flush=True)
+        import_celery('prefork')
         from .app_reports.app_description import print_description
 
         print_description(sys.argv[2])

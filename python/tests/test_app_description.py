@@ -5,8 +5,7 @@ import pytest
 from celery import Celery, Task
 from kombu import Exchange, Queue
 
-from arpeggio_launcher.app_reports.app_description import _load, describe
-from arpeggio_launcher.user_app.sample_call import sample_call_of
+from arpeggio_launcher.app_reports.app_description import _load, describe, sample_call_of
 
 
 def test_the_description_of_a_celery_app_has_the_arguments_of_its_queues_and_no_password():

@@ -15,7 +15,7 @@ from celery import Celery, _state, current_task, signals
 from celery.exceptions import Ignore, ImproperlyConfigured, MaxRetriesExceededError, Retry
 
 from arpeggio_celery import BatchTask
-from arpeggio_launcher.app_reports.app_description import describe
+from arpeggio_launcher.app_reports.app_description import describe, sample_call_of
 from arpeggio_launcher.batching import batch_job
 from arpeggio_launcher.batching.batch_keys import batch_key_of
 from arpeggio_launcher.batching.calls import defer_postrun, skip_repeated_prerun
@@ -25,7 +25,6 @@ from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.shared_with_operator import BATCH_HEADER, GIVEN_VALUES_HEADER, ON_LOST_HEADER
 from arpeggio_launcher.task_layers import TaskLayers
 from arpeggio_launcher.user_app.batched_tasks import own_call_classes
-from arpeggio_launcher.user_app.sample_call import sample_call_of
 
 OPEN = 'open'
 session = threading.local()

@@ -4,8 +4,7 @@ import os
 
 import pytest
 
-from arpeggio_launcher.user_app.app_import import explain
-from arpeggio_launcher.user_app.permission_advice import permission_advice_for
+from arpeggio_launcher.user_app.app_import import explain, permission_advice_for
 
 
 def refusal_of(path):

@@ -5,33 +5,48 @@ It imports the app as a worker does, but starts no worker.
 
 from __future__ import annotations
 
+import inspect
 import json
 import os
 import pwd
+import re
 import site
 import sys
 import traceback
 from importlib.util import find_spec
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import Any, NoReturn
 
+from celery import Celery, Task
+from celery.app.utils import find_app
+from celery.utils.time import rate
+from kombu import Queue
+from kombu.transport.base import to_rabbitmq_queue_arguments
+
+from ..connections.servers import Servers
+from ..coroutines.detection import may_return_coroutine, returns_coroutine
+from ..pod import Pod
 from ..pod_status import refuse
-from ..shared_with_operator import DESCRIPTION_BEGUN, DESCRIPTION_MARK
-from ..startup.image_check import import_celery
-
-if TYPE_CHECKING:
-    from celery import Celery, Task
-    from kombu import Queue
+from ..settings.address_settings import BROKER_PARTS, RESULTS_PARTS, URL_SETTINGS, own_store_of, scheme_of
+from ..settings.app_settings import PREFIX_KEYS, AppSettings
+from ..settings.named_settings import notices_of
+from ..settings.pool_type import type_of
+from ..settings.unsafe_settings import concerns_of_app
+from ..settings.wire_format import wire_format_of
+from ..shared_with_operator import DESCRIPTION_MARK
+from ..user_app.app_import import explain, is_celery_app, require_celery_app
+from ..user_app.app_locks import lock_of
+from ..user_app.app_routes import AppRoutes
+from ..user_app.batched_tasks import batch_size_of, is_batch_task
+from ..user_app.broadcast_queues import broadcast_queues_of
+from ..user_app.signatures import signature_of
 
 GPU_MODULES = ('torch', 'tensorflow', 'jax', 'cupy')
+SAMPLES_BY_TYPE: dict[str, object] = {'str': 'text', 'bool': True, 'list': [], 'tuple': [], 'sequence': [], 'dict': {}}
 
 
 def print_description(name: str) -> NoReturn:
     # The application may redirect its output.
     out = os.fdopen(os.dup(1), 'w')
-    print('\n' + DESCRIPTION_BEGUN, file=out, flush=True)
-    import_celery('prefork')
-    from celery import Task
-
     Task.acks_late = True  # as in a pool, so that a task's own value can be told from the app's
     description = {**describe(_load(name)), 'needsHome': _needs_home()}
     sys.stdout.flush()
@@ -41,18 +56,12 @@ def print_description(name: str) -> NoReturn:
 
 def describe(app: Celery) -> dict[str, Any]:
     """The fields of `AppDescription` in `cli/kubectl/init/app-description.ts`. None of them holds a password."""
-    from ..coroutines.detection import may_return_coroutine, returns_coroutine
-    from ..settings.wire_format import wire_format_of
-    from ..user_app.app_locks import lock_of
-    from ..user_app.app_routes import AppRoutes
-    from ..user_app.batched_tasks import batch_size_of
-    from ..user_app.broadcast_queues import broadcast_queues_of
-    from ..user_app.sample_call import sample_call_of
-
     # Routing adds the queues that only routes name.
     consumed = [queue.alias or queue.name for queue in app.amqp.queues.consume_from.values()]
     routes, conf = AppRoutes(app), app.conf
-    wire_format = wire_format_of(app, 'amqp' in _scheme_of(conf.first('broker_url', 'BROKER_URL')))
+    # `first` bypasses the environment variable with which the connection overrides the app's own URL.
+    broker = scheme_of(conf.first('broker_url', 'BROKER_URL'))
+    wire_format = wire_format_of(app, 'amqp' in broker)
     found = routes.queue_names() | {routes.default_queue}
     names = routes.in_listed_order(found) if wire_format.get('queueOrder') == 'priority' else sorted(found)
     pool = getattr(conf.worker_pool, '__module__', conf.worker_pool)
@@ -72,9 +81,8 @@ def describe(app: Celery) -> dict[str, Any]:
         'tasks': routes.tasks,
         'sampleCall': next(filter(None, calls), None),
         'locks': {name: lock for name, lock in locks.items() if lock},
-        # `first` bypasses the environment variable with which the connection overrides the app's own URL.
-        'broker': _scheme_of(conf.first('broker_url', 'BROKER_URL')),
-        'resultStore': _scheme_of(conf.result_backend),
+        'broker': broker,
+        'resultStore': scheme_of(conf.result_backend),
         'keyPrefix': (conf.broker_transport_options or {}).get('global_keyprefix'),
         'resultKeyPrefix': (conf.result_backend_transport_options or {}).get('global_keyprefix'),
         'wireFormat': wire_format,
@@ -84,7 +92,7 @@ def describe(app: Celery) -> dict[str, Any]:
         'beatScheduler': scheduler,
         'hasDjangoBeat': has_django_beat,
         'virtualenvPython': sys.executable if sys.prefix != sys.base_prefix else None,
-        'settings': _notices_of(app),
+        'settings': _notices_of(app, 'amqp' in broker),
         'coroutineTasks': coroutines,
         'wrappedCoroutineTasks': [name for name in own if may_return_coroutine(own[name]) and name not in coroutines],
         'batchSizes': {name: batch_size_of(task) for name, task in own.items() if batch_size_of(task)},
@@ -95,21 +103,13 @@ def describe(app: Celery) -> dict[str, Any]:
     }
 
 
-def _notices_of(app: Celery) -> dict[str, list[str]]:
+def _notices_of(app: Celery, is_rabbitmq: bool) -> dict[str, list[str]]:
     """The warnings that the generated pool will report, except about addresses, which `init` reports itself."""
-    from ..connections.servers import Servers
-    from ..pod import Pod
-    from ..settings.address_settings import BROKER_PARTS, RESULTS_PARTS, URL_SETTINGS, own_store_of
-    from ..settings.app_settings import PREFIX_KEYS, AppSettings
-    from ..settings.named_settings import notices_of
-    from ..settings.pool_type import type_of
-    from ..settings.unsafe_settings import concerns_of_app
-
     conf = app.conf
     has_own_store = bool(own_store_of(conf.result_backend))
     options = {'pool': type_of(conf.worker_pool), 'keepsResultBackend': has_own_store, 'remoteControl': 'Pool'}
     pod = Pod({'ARPEGGIO_CELERY': json.dumps(options), 'ARPEGGIO_CONNECTION_DIR': os.devnull})
-    broker = 'amqp://' if 'amqp' in _scheme_of(conf.first('broker_url', 'BROKER_URL')) else 'redis://'
+    broker = 'amqp://' if is_rabbitmq else 'redis://'
     urls = {'CELERY_BROKER_URL': broker + 'localhost', 'CELERY_RESULT_BACKEND': 'redis://localhost'}
     settings = AppSettings(pod, Servers(pod, urls), '')
     settings.follow_own_acks(conf)
@@ -120,10 +120,6 @@ def _notices_of(app: Celery) -> dict[str, list[str]]:
 
 
 def _load(name: str) -> Celery:
-    from celery.app.utils import find_app
-
-    from ..user_app.app_import import explain, is_celery_app, require_celery_app
-
     try:
         app = find_app(name)
         if is_celery_app(app):
@@ -137,8 +133,6 @@ def _load(name: str) -> Celery:
 
 
 def _queue_fields(name: str, queue: Queue | None) -> dict[str, Any]:
-    from kombu.transport.base import to_rabbitmq_queue_arguments
-
     if queue is None:
         return {'name': name, 'arguments': {}, 'exchanges': [], 'isTransient': False}
     keys = ('expires', 'message_ttl', 'max_length', 'max_length_bytes', 'max_priority')
@@ -149,20 +143,37 @@ def _queue_fields(name: str, queue: Queue | None) -> dict[str, Any]:
         'name': name,
         'arguments': to_rabbitmq_queue_arguments(queue.queue_arguments or {}, **options),
         'exchanges': [each.exchange.name for each in queue.bindings or [queue] if each.exchange is not None],
-        'isTransient': bool(not queue.durable or queue.auto_delete or queue.exclusive),
+        'isTransient': bool(transient),
         **({'transientOptions': transient} if transient else {}),
     }
 
 
+def sample_call_of(task: Task) -> dict[str, Any] | None:
+    """A call for `init` to suggest, with a value for each required parameter. None if Python reads no signature."""
+    try:
+        parameters = signature_of(task.run).parameters.values()
+    except (TypeError, ValueError):
+        return None
+    required = [each for each in parameters if each.default is each.empty]
+    positional = [each for each in required if each.kind in (each.POSITIONAL_ONLY, each.POSITIONAL_OR_KEYWORD)]
+    named = [each for each in required if each.kind is each.KEYWORD_ONLY]
+    return {
+        'task': task.name,
+        'parameters': [each.name for each in (*positional, *named)],
+        'args': [_sample_for(each, at == 0 and is_batch_task(task)) for at, each in enumerate(positional)],
+        'kwargs': {each.name: _sample_for(each) for each in named},
+    }
+
+
+def _sample_for(parameter: inspect.Parameter, is_batch: bool = False) -> object:
+    annotation = parameter.annotation
+    name = annotation.__name__ if isinstance(annotation, type) else str(annotation)
+    name = name.partition('[')[2] if is_batch else name  # The caller sends one item of the list.
+    return SAMPLES_BY_TYPE.get(re.split(r'[\[\] ]', name)[0].rpartition('.')[2].lower(), 1)
+
+
 def _has_rate_limit(task: Task) -> bool:
-    from celery.utils.time import rate
-
     return not task.app.conf.worker_disable_rate_limits and bool(rate(task.rate_limit))
-
-
-def _scheme_of(url: object) -> str:
-    first = url[0] if isinstance(url, (list, tuple)) and url else url
-    return str(first or '').split(':')[0]
 
 
 def _needs_home() -> bool:

@@ -21,8 +21,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.servers import Servers
 from ..full_redis.refused_calls import write_bounded
 from ..pod import Pod
-from ..settings.wire_format import wire_format_of
-from ..user_app.app_bindings import bindings_of
+from ..settings.wire_format import bindings_of, wire_format_of
 from ..user_app.app_routes import AppRoutes
 
 TASKS_TTL_SECONDS = 3 * shared.APP_REPORT_SECONDS

@@ -42,9 +42,13 @@ def of_results(servers: Servers) -> dict[str, Any]:
     return {'result_backend': url, **parts, 'redis_backend_use_ssl': _tls_of(url, servers)}
 
 
+def scheme_of(urls: object) -> str:
+    return str(_first_of(urls) or '').split(':')[0]
+
+
 def own_store_of(backend: object) -> str | None:
     """The kind of store that this `result_backend` names, unless it is a Redis or none. The URL holds a password."""
-    scheme = str(backend or '').split(':')[0]
+    scheme = scheme_of(backend)
     return None if scheme in ('', 'disabled', 'redis', 'rediss', 'redis+socket', 'sentinel') else scheme
 
 
@@ -55,9 +59,8 @@ def settings_to_clear(of_server: dict[str, Any]) -> dict[str, Any]:
 
 def is_same_address(own: object, ours: str) -> bool:
     """Whether the app's URL names the connection's server. localhost counts too: it is only for development."""
-    first = own[0] if isinstance(own, (list, tuple)) and own else own
     try:
-        host, port, _, _, path = _parts_of(str(first))
+        host, port, _, _, path = _parts_of(str(_first_of(own)))
     except ValueError:
         return False
     our_host, our_port, _, _, our_path = _parts_of(ours)
@@ -68,7 +71,7 @@ def is_same_address(own: object, ours: str) -> bool:
 
 def server_of(urls: object) -> object:
     """A value that is equal for two spellings of one database or virtual host. Of several URLs, the first counts."""
-    url = str(urls[0] if isinstance(urls, (list, tuple)) else urls)
+    url = str(_first_of(urls))
     try:
         host, port, _, _, path = _parts_of(url)
     except ValueError:
@@ -97,6 +100,10 @@ def fits_broker(transport: object, servers: Servers) -> bool:
         return own is needed or (transport not in TRANSPORT_ALIASES and issubclass(own, needed))
     except Exception:  # The image has no such transport.
         return False
+
+
+def _first_of(urls: object) -> object:
+    return urls[0] if isinstance(urls, (list, tuple)) and urls else urls
 
 
 def _parts_of(url: str) -> tuple[Any, ...]:

@@ -1,12 +1,16 @@
-"""Starts the launcher again in the same process, with the arguments and variables that its container gave it."""
+"""Starts the launcher again in the same process, with the arguments and variables that its container gave it.
+
+They are saved first, because `show_celery_command` overwrites the arguments.
+"""
 
 from __future__ import annotations
 
 import contextlib
+import ctypes
 import os
 import signal
 import sys
-from typing import Iterator, NoReturn
+from typing import Iterator, NoReturn, Sequence
 
 # The children that the image's entrypoint has left to the first launcher. A restart kills all others.
 HELPERS_VARIABLE = 'ARPEGGIO_HELPER_PIDS'
@@ -35,14 +39,26 @@ class Command:
         os.execve(sys.executable, [sys.executable, *self._arguments], self.env)
 
 
+def show_celery_command(args: Sequence[str]) -> None:
+    """Makes `ps` show the Celery command instead of the packed source of the launcher."""
+    with contextlib.suppress(Exception):
+        start, end = map(int, _stat_of('self')[45:47])  # arg_start and arg_end in proc(5)
+        title = b'\0'.join(os.fsencode(arg) for arg in [sys.executable, '-m', 'celery', *args]) + b'\0'
+        if len(title) <= end - start:
+            ctypes.memmove(start, title.ljust(end - start, b'\0'), end - start)
+
+
 def children_of(parent: int) -> Iterator[int]:
     for name in filter(str.isdigit, os.listdir('/proc')):
-        try:
-            with open(f'/proc/{name}/stat', 'rb') as file:
-                if int(file.read().rsplit(b') ', 1)[1].split()[1]) == parent:
-                    yield int(name)
-        except OSError:
-            pass  # The process has ended.
+        with contextlib.suppress(OSError):  # The process has ended.
+            if int(_stat_of(name)[1]) == parent:
+                yield int(name)
+
+
+def _stat_of(process: str) -> list[bytes]:
+    """The fields after the process's name, which may contain spaces."""
+    with open(f'/proc/{process}/stat', 'rb') as file:
+        return file.read().rsplit(b') ', 1)[1].split()
 
 
 def _words_of(name: str) -> list[str]:
