@@ -11,7 +11,7 @@ def test_a_celery_batches_call_from_rabbitmq_waits_until_a_pool_process_has_star
     monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.intake.RabbitRecord', MagicMock())
     pod = MagicMock(options={}, queues=['celery'], slots=1, prefetch=2)
     intake = RabbitIntake(pod, MagicMock(), MagicMock(), MagicMock(waiting=[]), '')
-    dispatched = []
+    dispatched, intake.queue_of = [], lambda _: 'celery'
     intake._enter, intake._dispatch = lambda *_: True, dispatched.append
     message = MagicMock(spec=['channel', 'headers', 'properties'], headers={}, properties={})
     request = MagicMock(acknowledged=False, message=message)

@@ -30,7 +30,6 @@ from ..consuming.record_entries import tag_of
 from ..consuming.running_tasks import is_batched, slots_taken_by, snapshot_of
 from ..pod import Pod
 from ..suspects.isolation import Isolation
-from ..user_app.broadcast_queues import broadcast_queues_of
 from .consumer_timeout import ConsumerTimeout
 from .existing_queues import auto_deleted_queues
 from .expiring_members import ExpiringMembers
@@ -102,8 +101,6 @@ class RabbitIntake(Intake):
         self._entering = 0
         # While this request runs, one more may begin and wait in the pool.
         self._ahead_of: Request | None = None
-        # Saves other apps a lookup for each task.
-        self._has_broadcasts = False
 
     def start_listening(self, start: Callable[..., None], step: Tasks, consumer: Consumer) -> None:
         if self._consumer is not consumer:
@@ -111,7 +108,6 @@ class RabbitIntake(Intake):
             consumer.on_task_request = self._take
         self._surplus, self._blocked = [], []
         self._paced = PacedMessages(consumer.timer, self._take)
-        self._has_broadcasts = bool(broadcast_queues_of(consumer.app))
         self._subscriptions = Subscriptions(None, self._limits)
         start(step, consumer)
         self._subscriptions.consumer = consumer.task_consumer
@@ -253,7 +249,7 @@ class RabbitIntake(Intake):
             self._expiring.see(request.message)
         if request.message.channel.connection is None:
             state.task_ready(request)  # It will come again.
-        elif self._has_broadcasts and self._subscriptions.is_broadcast(self.queue_of(request)):
+        elif self._subscriptions.is_broadcast(self.queue_of(request)):
             # Every worker gets this task id, and the in-flight record would take the others' messages for copies.
             request.message.record_tag = ''
             request.acknowledge()

@@ -8,7 +8,6 @@ They are in `io/brokers/rabbitmq/in-flight/`, and document their requests and re
 from __future__ import annotations
 
 import contextlib
-import functools
 import json
 import re
 import threading
@@ -141,7 +140,7 @@ class RabbitRecord:
     def tag_for(self, message: Message, queue: str) -> str:
         """The tag that a message has or would get. It has a suffix if the same task of another queue came first."""
         tag = tag_of(message)
-        first, suffixed = self._held.get(tag), tag + _suffix_of(queue)
+        first, suffixed = self._held.get(tag), f'{tag}+{zlib.crc32(queue.encode()):08x}'
         return suffixed if suffixed in self._held or (first and first.queue != queue) else tag
 
     def enter(self, message: Message, queue: str, known_copies: int | None = None) -> Reply:
@@ -422,11 +421,6 @@ def _arrival_of(message: Message) -> dict[str, Any]:
         has_no_chord = ENDS_WITHOUT_CHORD.search(end.encode() if isinstance(end, str) else bytes(end))
         arrival.update(isAgain=True, endsWithResult=bool(has_no_chord) and not was_routed(message))
     return arrival
-
-
-@functools.lru_cache(maxsize=1000)
-def _suffix_of(queue: str) -> str:
-    return f'+{zlib.crc32(queue.encode()):08x}'
 
 
 def _leaving(tag: str, held: Held, over_seconds: int) -> dict[str, Any]:

@@ -104,10 +104,12 @@ class RecordBatcher:
                 log(f'the record of running tasks could not be written: {error!r}')
 
 
+def own_headers_of(message: Message) -> set[str]:
+    return {name for name in message.headers if str(name).startswith(OWN_HEADER_PREFIX)}
+
+
 def _is_plain_first_delivery(message: Message) -> bool:
-    if OWN_HEADER_PREFIX not in ''.join(map(str, message.headers)):  # Much quicker than a loop over the names.
-        return not may_be_copy(message)
-    own = {name for name in message.headers if str(name).startswith(OWN_HEADER_PREFIX)}
+    own = own_headers_of(message)
     # The claim at its end, not this record, keeps a step of a worker-driven run from having two successors.
     is_plain = not own or (CANVAS_HEADER in own and own <= {CANVAS_HEADER, KEY_HEADER, STEP_ID_HEADER})
     return is_plain and not may_be_copy(message)

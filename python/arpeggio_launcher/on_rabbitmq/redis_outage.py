@@ -20,7 +20,7 @@ from ..full_redis.refused_calls import is_redis_full
 from ..pod_status import log
 from .queue_limits import QueueLimits
 from .rabbit_record import RabbitRecord, may_be_copy
-from .record_batcher import OWN_HEADER_PREFIX
+from .record_batcher import own_headers_of
 
 # One error is no outage: Redis has to fail for this long. During an outage, it is asked once in this time.
 RETRY_SECONDS = 0.4
@@ -87,6 +87,5 @@ def _needs_no_redis(request: Request) -> bool:
     asked = request.request_dict.get('ignore_result') if OBEYS_MESSAGE else None
     if not (request.task.ignore_result if asked is None else asked) or request.eta or may_be_copy(request.message):
         return False
-    has_own_header = any(str(name).startswith(OWN_HEADER_PREFIX) for name in request.message.headers)
     context = request._context
-    return not (has_own_header or context.chord or context.chain or context.callbacks)
+    return not (own_headers_of(request.message) or context.chord or context.chain or context.callbacks)
