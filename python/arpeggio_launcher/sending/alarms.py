@@ -47,14 +47,14 @@ def is_alarm_reported() -> bool:
 
 
 def publish_or_defer(
-    in_flight: InFlightRecord, producer: Producer, body: object, options: dict[str, Any], publish: Callable[[], Any]
+    in_flight: InFlightRecord, publish: Callable[..., Any], producer: Producer, body: object, options: dict[str, Any]
 ) -> Any:
     """A message that cannot be deferred waits for its confirm."""
     if is_alarm_reported() and defer_to_operator(in_flight, body, options):
         return None
     token = _publishing.set((in_flight, body, options))
     try:
-        return publish()
+        return publish(producer, body, options)
     except _DeferredError as deferred:
         entry = deferred.entry
     finally:

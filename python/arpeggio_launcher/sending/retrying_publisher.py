@@ -12,6 +12,7 @@ from __future__ import annotations
 
 import math
 import time
+from functools import partial
 from typing import Any, Callable
 
 from amqp.exceptions import MessageNacked, NotFound
@@ -46,6 +47,7 @@ class RetryingPublisher:
         self._own_addresses = addresses_of(broker_url)
         self._is_rabbitmq = is_rabbitmq = broker_url.lower().startswith('amqp')
         self._defer_after_seconds = (defer_after_seconds or DEFER_AFTER_SECONDS) if is_rabbitmq else math.inf
+        self._attempt = partial(publish_or_defer, in_flight, _publish_once) if is_rabbitmq else _publish_once
         # By queue, when a message was last deferred after a failed attempt. A success removes the entry.
         self._deferred_at: dict[str, float] = {}
 
@@ -63,14 +65,16 @@ class RetryingPublisher:
                 return send(producer, *args, **options)
             if self._is_rabbitmq and 'expiration' in options and _is_expiring_member(args[1][0]):
                 del options['expiration']  # RabbitMQ would delete this member, and its chord would hang.
-            publish = self.publish_without_retries if is_own else self.publish
+            # An alarm is no failure that Celery would report to the caller, so it defers such a message too.
+            publish = partial(publish_or_defer, self._in_flight, _publish_as_given) if is_own else self.publish
             return send(_RetryingProducer(producer, publish), *args, **options)
 
         return send_with_retries
 
     def publish(self, producer: Producer, body: object, options: dict[str, Any]) -> Any:
         queue, began = options.get('routing_key') or '', time.monotonic()
-        if began - self._deferred_at.get(queue, -math.inf) < FOLLOW_SECONDS and self._defer(body, options):
+        defer = partial(defer_to_operator, self._in_flight, body, options)
+        if began - self._deferred_at.get(queue, -math.inf) < FOLLOW_SECONDS and defer():
             return None
         pause, refusals = 0.0, 0
         while True:
@@ -85,7 +89,7 @@ class RetryingPublisher:
                 disconnect(producer)
                 # The first attempt may have timed out on a silent connection, while a new one works.
                 is_late = pause > 0 and time.monotonic() - began >= self._defer_after_seconds
-                if (is_late or queue in self._deferred_at) and self._defer(body, options):
+                if (is_late or queue in self._deferred_at) and defer():
                     self._deferred_at[queue] = time.monotonic()
                     log(f'a task for {queue} is stored in Redis until RabbitMQ accepts it: {error!r}')
                     return None
@@ -96,20 +100,6 @@ class RetryingPublisher:
                 return sent
             time.sleep(pause)
             pause = min(pause + PAUSE_STEP_SECONDS, MAX_PAUSE_SECONDS)
-
-    def publish_without_retries(self, producer: Producer, body: object, options: dict[str, Any]) -> Any:
-        """An alarm is no failure that Celery would report to the caller, so it defers this message too."""
-        return publish_or_defer(self._in_flight, producer, body, options, lambda: producer.publish(body, **options))
-
-    def _attempt(self, producer: Producer, body: object, options: dict[str, Any]) -> Any:
-        if not self._is_rabbitmq:
-            return _publish_once(producer, body, options)
-        return publish_or_defer(
-            self._in_flight, producer, body, options, lambda: _publish_once(producer, body, options)
-        )
-
-    def _defer(self, body: object, options: dict[str, Any]) -> bool:
-        return defer_to_operator(self._in_flight, body, options) is not None
 
 
 class _RetryingProducer:
@@ -129,6 +119,10 @@ class _RetryingProducer:
             return None if is_alarm_reported() else _publish_once(self._producer, body, options)
         self._has_sent = True
         return self._publish(self._producer, body, options)
+
+
+def _publish_as_given(producer: Producer, body: object, options: dict[str, Any]) -> Any:
+    return producer.publish(body, **options)
 
 
 def _publish_once(producer: Producer, body: object, options: dict[str, Any]) -> Any:
