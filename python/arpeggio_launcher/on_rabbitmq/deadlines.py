@@ -1,7 +1,10 @@
 """Gives every wait for the pool's RabbitMQ a deadline, in the worker and in its task processes.
 
 py-amqp waits forever for a reply, and a proxy or a frozen server may keep a dead connection open. Writes have a
-deadline already, since py-amqp sets `TCP_USER_TIMEOUT`. Connections to other brokers are not affected.
+deadline already, since py-amqp sets `TCP_USER_TIMEOUT`. Connections to other brokers get no deadline.
+
+Pools turn publisher confirms on, which Celery does not by default. Two patches here keep a task from waiting for a
+confirm that cannot come.
 """
 
 from __future__ import annotations
@@ -16,11 +19,12 @@ from weakref import WeakSet
 
 from amqp import Channel, Connection, Message
 from amqp.abstract_channel import AbstractChannel
-from amqp.exceptions import RecoverableConnectionError
+from amqp.exceptions import AMQPError, MessageNacked, RecoverableConnectionError
 
 from ..connections.addresses import address_of
 from ..consuming.running_tasks import snapshot_of
 from ..sending.alarms import defer_unconfirmed, report_alarm
+from ..startup.loading_processes import is_pool_process
 
 SILENCE_SECONDS = 15
 # A published message may still be on its way when the wait for its confirm begins.
@@ -74,6 +78,26 @@ def allow_for_size(publish: Callable[..., Any], channel: Channel, message: Messa
         return publish(channel, message, *args, **kwargs)
     finally:
         channel.arpeggio_unconfirmed_bytes = 0
+
+
+def disconnect_if_interrupted(call: Callable[..., Any], channel: Channel, *args: Any, **kwargs: Any) -> Any:
+    """With prefork, a soft time limit or a revoke with `terminate` can raise an exception in the middle of a frame.
+
+    py-amqp keeps using that connection, and its next wait for a reply, even that of `close`, may never end.
+    """
+    try:
+        return call(channel, *args, **kwargs)
+    except BaseException as error:
+        if is_pool_process() and not isinstance(error, (AMQPError, MessageNacked, OSError)):
+            with contextlib.suppress(Exception):  # The task must get the signal's exception.
+                channel.connection.collect()
+        raise
+
+
+def select_confirms_again(reopen: Callable[..., None], channel: Channel) -> None:
+    """py-amqp 5.3 reopens a channel after an error without asking for confirms, but still waits for them."""
+    channel._confirm_selected = False
+    reopen(channel)
 
 
 def mark_blocked(blocks: bool, notify: Callable[..., Any], connection: Connection, *args: Any) -> Any:

@@ -30,7 +30,6 @@ from .republish import republish
 LOST_ACK_SECONDS = 86_400
 # An unresponsive connection is closed within this time.
 UNSURE_SECONDS = 120
-MAY_RUN = Reply(Verdict.RUN)
 
 
 class HeldMessages:
@@ -39,7 +38,7 @@ class HeldMessages:
     def __init__(self, in_flight: RabbitRecord, done_seconds: float) -> None:
         self._in_flight = in_flight
         self._batcher = RecordBatcher(in_flight)
-        self._done_seconds = math.ceil(done_seconds)
+        self.done_seconds = math.ceil(done_seconds)
         # The last acknowledged messages: the time, the tag and the call of each.
         self._acknowledged: deque[tuple[float, str, Held]] = deque(maxlen=10_000)
         # Messages that Celery's loop is about to settle, and whether each goes back to its queue.
@@ -55,7 +54,7 @@ class HeldMessages:
             return Reply(Verdict.HELD)
         if may_batch and self._batcher.try_enter(message, queue):
             self._mark_entered(message, queue)
-            return MAY_RUN
+            return Reply(Verdict.RUN)
         reply = self._in_flight.enter(message, queue, getattr(message, 'known_copies', None))
         if reply.verdict is Verdict.UNSURE:
             message.known_copies, message.probe = reply.copies, ChannelProbe(message.channel)
@@ -70,7 +69,7 @@ class HeldMessages:
             return Reply(Verdict.HELD)
         self._in_flight.enter_unrecorded(message, queue)
         self._mark_entered(message, queue)
-        return MAY_RUN
+        return Reply(Verdict.RUN)
 
     def _mark_entered(self, message: Message, queue: str) -> None:
         message.record_tag, message.entered_at = self._in_flight.tag_for(message, queue), time.monotonic()
@@ -78,13 +77,13 @@ class HeldMessages:
     def remove(self, message: Message, done_seconds: int = 0) -> None:
         """`done_seconds`: for how long a copy of the message must not run. With 0 the task runs again."""
         tag, message.record_tag = message.record_tag, None
-        if tag and tag.endswith(RELEASED) and not done_seconds:  # It was acknowledged, but is not over.
-            remaining = [each for each in list(self._acknowledged) if each[1] + RELEASED != tag]
-            self._acknowledged = deque(remaining, maxlen=self._acknowledged.maxlen)
         if not tag:
             return
+        if tag.endswith(RELEASED) and not done_seconds:  # It was acknowledged, but is not over.
+            remaining = [each for each in list(self._acknowledged) if each[1] + RELEASED != tag]
+            self._acknowledged = deque(remaining, maxlen=self._acknowledged.maxlen)
         # Any other time means that RabbitMQ is delivering the message again.
-        if done_seconds == self._done_seconds and self._in_flight.finish_batched(tag.rstrip(RELEASED), done_seconds):
+        if done_seconds == self.done_seconds and self._in_flight.finish_batched(tag.rstrip(RELEASED), done_seconds):
             self._batcher.schedule_flush()
         else:
             self._in_flight.finish(tag.rstrip(RELEASED), done_seconds)
@@ -147,8 +146,8 @@ class HeldMessages:
             return None if hasattr(message, 'is_settled') else notify_rabbitmq()
         if message.record_tag.endswith(RELEASED):
             has_copy = message.channel.connection is None  # RabbitMQ may not have stored the acknowledgement.
-            return self.remove(message, 0 if returns else LOST_ACK_SECONDS if has_copy else self._done_seconds)
-        done_seconds = self._done_seconds
+            return self.remove(message, 0 if returns else LOST_ACK_SECONDS if has_copy else self.done_seconds)
+        done_seconds = self.done_seconds
         if returns:
             # Unless the message is recorded, the end of an earlier, equal call would make the next worker drop it.
             with contextlib.suppress(*REDIS_ERRORS):

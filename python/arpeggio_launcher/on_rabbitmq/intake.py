@@ -223,9 +223,8 @@ class RabbitIntake(Intake):
             return False
         try:
             with consumer.app.connection_for_read() as connection:
-                names = [
-                    queue.name for queue in consumer.task_consumer.queues if not self._limits.has_rules(queue.name)
-                ]
+                rules = self._instructions.queue_rules
+                names = [queue.name for queue in consumer.task_consumer.queues if queue.name not in rules]
                 declare = connection.default_channel.queue_declare
                 return any(declare(queue=name, passive=True).message_count for name in names)
         except Exception:
@@ -297,7 +296,7 @@ class RabbitIntake(Intake):
             with contextlib.suppress(*REDIS_ERRORS):
                 self._instructions.take_rules(self._in_flight.read_rules())
         elif verdict is Verdict.SHUT:
-            self._wait_for_limit(Waiting(request, since), queue, again_ms)
+            self._wait_for_limit(request, queue, since, again_ms)
         elif verdict in (Verdict.COPY, Verdict.ENDED):
             state.task_ready(request)
             request.acknowledge()
@@ -324,9 +323,8 @@ class RabbitIntake(Intake):
         is_near_suspect = self._isolation.running or self._isolation.waiting
         return not (is_near_suspect or self._consumer.task_buckets.get(request.task.name))
 
-    def _wait_for_limit(self, waiting: Waiting, queue: str, again_ms: int) -> None:
-        request = waiting.request
-        if self._instructions.has_throttle(queue) and self._paced.hold(request, queue, waiting.since, again_ms):
+    def _wait_for_limit(self, request: Request, queue: str, since: float, again_ms: int) -> None:
+        if self._instructions.has_throttle(queue) and self._paced.hold(request, queue, since, again_ms):
             return
         self._limits.mark_shut(queue, again_ms)
         self._subscriptions.leave(queue)

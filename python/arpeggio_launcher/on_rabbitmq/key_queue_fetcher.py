@@ -17,7 +17,6 @@ from celery.worker.consumer import Consumer
 from redis.exceptions import NoScriptError
 
 from ..connections.redis_errors import REDIS_ERRORS
-from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..on_redis.held_messages import Taken
 from ..on_redis.list_watch import ListWatch
@@ -45,13 +44,9 @@ class KeyQueueFetcher:
     """Serves one connection. `capacity` returns how many messages the worker may take now."""
 
     def __init__(
-        self,
-        consumer: Consumer,
-        in_flight: InFlightRecord,
-        messages: KeyedMessages,
-        instructions: Instructions,
-        capacity: Callable[[], Capacity],
+        self, consumer: Consumer, messages: KeyedMessages, instructions: Instructions, capacity: Callable[[], Capacity]
     ) -> None:
+        in_flight = messages.in_flight
         self._tasks = consumer.task_consumer
         self._messages = messages
         self._instructions = instructions

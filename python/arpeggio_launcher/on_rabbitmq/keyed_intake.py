@@ -48,8 +48,7 @@ class KeyedIntake(RabbitIntake):
         start_of_results: str,
     ) -> None:
         super().__init__(pod, in_flight, instructions, isolation, start_of_results)
-        self._own_in_flight = in_flight
-        done_seconds = math.ceil(pod.options.get('doneSeconds') or 10)
+        done_seconds = self.held.done_seconds
         self._keyed = KeyedMessages(in_flight, self._in_flight, screening, done_seconds, self.on_permit_released)
         self._parking = Parking(self._in_flight, instructions, pod, in_flight.incarnation)
         # Created for a connection as soon as one of its queues is keyed.
@@ -91,7 +90,7 @@ class KeyedIntake(RabbitIntake):
     def requeue_lost(self, request: Request, marks: dict[str, Any]) -> bool:
         if not _is_keyed(request):
             return super().requeue_lost(request, marks)
-        self._keyed.add_headers(request.message, marks)
+        self._keyed.in_flight.add_headers(self.tag_of(request), marks)
         return not self.give_back([request])
 
     def return_refused(self, request: Request, eta: str | None) -> None:
@@ -100,7 +99,7 @@ class KeyedIntake(RabbitIntake):
             return
         if eta:
             with contextlib.suppress(*REDIS_ERRORS):
-                self._keyed.add_headers(request.message, {'eta': eta})
+                self._keyed.in_flight.add_headers(self.tag_of(request), {'eta': eta})
         request.acknowledged = True
         self.abandon(request)
         self.on_permit_released()
@@ -112,13 +111,10 @@ class KeyedIntake(RabbitIntake):
 
     def expect_settlement(self, request: Request, returns: bool) -> None:
         fetcher = self._fetcher
-        if _is_keyed(request):
-            if not returns and not request.task.acks_late:
-                self._acknowledged_early.append(self.tag_of(request))
-            self._keyed.settle(request.message, returns)
-            return
         super().expect_settlement(request, returns)
-        if fetcher:
+        if _is_keyed(request):
+            self._keyed.settle(request.message, returns)
+        elif fetcher:
             fetcher.on_free_slot()
 
     def on_permit_released(self) -> None:
@@ -172,9 +168,7 @@ class KeyedIntake(RabbitIntake):
 
     def _start_taking(self) -> None:
         if self._fetcher is None and keyed_queues_of(self._consumer, self._instructions):
-            self._fetcher = KeyQueueFetcher(
-                self._consumer, self._own_in_flight, self._keyed, self._instructions, self._capacity
-            )
+            self._fetcher = KeyQueueFetcher(self._consumer, self._keyed, self._instructions, self._capacity)
             self._fetcher.on_fetched = self._refill_soon
 
     def _stop_taking(self) -> None:

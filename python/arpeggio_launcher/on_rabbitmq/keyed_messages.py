@@ -10,6 +10,7 @@ from __future__ import annotations
 import contextlib
 import json
 from base64 import b64decode
+from dataclasses import dataclass
 from typing import Any, Callable
 
 from celery.worker.request import Request
@@ -64,24 +65,19 @@ class KeyedMessage(Message):
         self.reject(requeue=True)
 
 
+@dataclass(eq=False)
 class KeyedMessages:
     """Any thread may settle and compare."""
 
-    def __init__(
-        self,
-        in_flight: InFlightRecord,
-        calls: RabbitRecord,
-        screening: Screening,
-        done_seconds: int,
-        on_settled: Callable[[], None],
-    ) -> None:
-        """`on_settled` is called when a message has left, so that the next one of its key may begin."""
-        self.held = HeldMessages(in_flight, uses_wake_lists=True)
-        self._on_settled = on_settled
-        self._in_flight = in_flight
-        self._calls = calls
-        self._screening = screening
-        self._done_seconds = done_seconds
+    in_flight: InFlightRecord
+    calls: RabbitRecord
+    screening: Screening
+    done_seconds: int
+    # Called when a message has left, so that the next one of its key may begin.
+    on_settled: Callable[[], None]
+
+    def __post_init__(self) -> None:
+        self.held = HeldMessages(self.in_flight, uses_wake_lists=True)
         self._unsettled: dict[str, KeyedMessage] = {}
         # A worker that has never met such a queue compares nothing.
         self._is_used = False
@@ -94,12 +90,12 @@ class KeyedMessages:
 
     def deliver(self, taken: Taken, tasks: Consumer) -> None:
         """Passes a message to Celery's consumer, as kombu does with a message from RabbitMQ."""
-        envelope = self._screening.envelope_of(taken.queue, taken.text, lambda: self._in_flight.forget(taken.tag))
+        envelope = self.screening.envelope_of(taken.queue, taken.text, lambda: self.in_flight.forget(taken.tag))
         if envelope is None:
             return
         message = self._unsettled[taken.tag] = KeyedMessage(envelope, taken, tasks, self)
         entry = f'[{taken.text.decode(errors="replace")}, "", {json.dumps(taken.queue)}]'
-        self._calls.record_keyed(taken.tag, call_of(message), taken.queue, entry)
+        self.calls.record_keyed(taken.tag, call_of(message), taken.queue, entry)
         try:
             if message.errors:
                 message._reraise_error(tasks.on_decode_error)
@@ -118,20 +114,17 @@ class KeyedMessages:
             self._requeue(message.taken)
         else:
             self._remove(message.delivery_tag)
-        self._on_settled()
+        self.on_settled()
 
     def abandon(self, is_meant: Callable[[KeyedMessage], bool]) -> None:
         """Requeues messages whose tasks have not begun, unchanged. Never raises."""
         for tag, message in list(self._unsettled.items()):
             if is_meant(message) and self._unsettled.pop(tag, None) is not None:
                 message._state = 'REQUEUED'
-                self._calls.finish_keyed(tag, 0, removes_entry=False)
+                self.calls.finish_keyed(tag, 0, removes_entry=False)
                 self.held.abandon([tag])
         with contextlib.suppress(*REDIS_ERRORS):
             self.compare()
-
-    def add_headers(self, message: KeyedMessage, headers: dict[str, Any]) -> None:
-        self._in_flight.add_headers(message.delivery_tag, headers)
 
     def may_still_receive(self) -> bool:
         return self._is_used and (bool(self.held.request) or self.held.is_unsure())
@@ -142,19 +135,17 @@ class KeyedMessages:
             self.held.compare_record(lambda queue, _: queue)
 
     def _remove(self, tag: str) -> None:
-        in_flight = self._in_flight
-        in_flight.to_remove.add(tag)
+        self.in_flight.to_remove.add(tag)
         # A task that is acknowledged before its end keeps its permit, which only `InFlightRecord` handles.
-        is_early = tag in in_flight.early.running
-        if is_early:
-            self._calls.finish_keyed(tag, self._done_seconds, removes_entry=False)
-            in_flight.forget(tag)
-        elif self._calls.finish_keyed(tag, self._done_seconds, removes_entry=True):
-            in_flight.held.discard(tag)
-            in_flight.to_remove.discard(tag)
+        if tag in self.in_flight.early.running:
+            self.calls.finish_keyed(tag, self.done_seconds, removes_entry=False)
+            self.in_flight.forget(tag)
+        elif self.calls.finish_keyed(tag, self.done_seconds, removes_entry=True):
+            self.in_flight.held.discard(tag)
+            self.in_flight.to_remove.discard(tag)
 
     def _requeue(self, taken: Taken) -> None:
-        self._calls.finish_keyed(taken.tag, 0, removes_entry=False)
+        self.calls.finish_keyed(taken.tag, 0, removes_entry=False)
         envelope = json.loads(taken.text)
         # Mark it as kombu does on Redis, so that it goes to the back of its per-key queue and does
         # not count as interrupted.

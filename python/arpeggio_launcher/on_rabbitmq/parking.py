@@ -121,9 +121,7 @@ class Parking:
                 self._subscriptions.listen_to_park(queue, self._prefetch_count)
 
     def mark_acks_unconfirmed(self) -> None:
-        """Reports the recently parked calls after a lost connection: RabbitMQ may lose their acks and
-        redeliver them.
-        """
+        """Reports recently parked calls after a lost connection: RabbitMQ may lose their acks and redeliver them."""
         since = time.monotonic() - UNSURE_SECONDS
         calls = [call for at, call in self._parked if at > since]
         self._parked.clear()
@@ -155,15 +153,12 @@ class Parking:
 
     def _try_park(self, message: Message) -> dict[str, Any]:
         queue = origin_of(message)
-        description = {**described(message, queue), 'priority': message.properties.get('priority') or 0}
-        if hasattr(message, 'known_copies'):
-            description['knownCopies'] = message.known_copies
-        reply: dict[str, Any] = self._call_park(queue, [description], [_text_of(message, queue)])['answers'][0]
+        query = described(message, queue, getattr(message, 'known_copies', None))
+        query['priority'] = message.properties.get('priority') or 0
+        reply: dict[str, Any] = self._call_park(queue, [query], [_text_of(message, queue)])['answers'][0]
         if reply['verdict'] == 'Lost':
             message.headers.update(json.loads(reply['headers']))
-            reply = self._call_park(queue, [{**description, 'knowsLoss': True}], [_text_of(message, queue)])['answers'][
-                0
-            ]
+            reply = self._call_park(queue, [{**query, 'knowsLoss': True}], [_text_of(message, queue)])['answers'][0]
         return reply
 
     def _acknowledge(self, message: Message, verdict: Verdict) -> None:
@@ -215,11 +210,8 @@ class Parking:
 def keyed_queues_of(consumer: Consumer, instructions: Instructions) -> list[str]:
     """The keyed queues that the worker consumes now. Remote control may have cancelled some."""
     tasks = consumer.task_consumer
-    return (
-        [name for name in list(tasks._queues) if instructions.has_key_rules(name)]
-        if tasks and instructions.queue_rules
-        else []
-    )
+    names = list(tasks._queues) if tasks and instructions.queue_rules else []
+    return [name for name in names if instructions.has_key_rules(name)]
 
 
 def _text_of(message: Message, queue: str) -> str:

@@ -18,9 +18,6 @@ class QueueLimits:
         self._instructions = instructions
         self._shut_until: dict[str, float] = {}
 
-    def has_rules(self, queue: str) -> bool:
-        return queue in self._instructions.queue_rules
-
     def is_unlimited(self, queue: str) -> bool:
         """A rule that begins with three zeros has no pause, limit or key, but only a weight or a throttle."""
         rule = self._instructions.queue_rules.get(queue, b'0 0 0')
@@ -36,7 +33,7 @@ class QueueLimits:
 
     def may_begin(self, queue: str) -> bool:
         """A queue may be shut before the next lease renewal brings its rules, or the cordon of this pod."""
-        if not self.has_rules(queue) and queue not in self._shut_until:
+        if queue not in self._instructions.queue_rules and queue not in self._shut_until:
             return True
         if time.monotonic() < self._shut_until.get(queue, 0):
             return False

@@ -60,11 +60,17 @@ class Reply(NamedTuple):
     copies: int = 0
 
 
+class Finished(NamedTuple):
+    message: dict[str, Any]
+    # The message for the operator to send, if any.
+    text: str = ''
+
+
 @dataclass
 class Held:
     call: str
     queue: str
-    entry: str
+    entry: str = ''
     is_released: bool = False
     # It comes from a per-key queue (`keyed_messages.py`).
     is_keyed: bool = False
@@ -72,6 +78,13 @@ class Held:
     is_returned: bool = False
     # It began under a permit, so its end may wait for the next batch too.
     is_batched: bool = False
+
+    def query(self, tag: str, **more: object) -> dict[str, Any]:
+        """How the scripts are told about this message."""
+        return {'tag': tag, 'call': self.call, 'queue': self.queue, **more}
+
+    def finished(self, tag: str, over_seconds: int, removes_entry: bool = True, text: str = '') -> Finished:
+        return Finished(self.query(tag, overSeconds=over_seconds, leavesBook=removes_entry), text)
 
 
 class Batching(NamedTuple):
@@ -100,12 +113,6 @@ class Permit(NamedTuple):
         return bool(self.withdrawn) and (
             tag_of(message).rpartition('.')[0] in self.withdrawn or bool(message.headers.get('stamped_headers'))
         )
-
-
-class Finished(NamedTuple):
-    message: dict[str, Any]
-    # The message for the operator to send, if any.
-    text: str = ''
 
 
 class RabbitRecord:
@@ -145,9 +152,7 @@ class RabbitRecord:
 
     def enter(self, message: Message, queue: str, known_copies: int | None = None) -> Reply:
         """If the task may run, the headers of its message say afterwards what happened to it before."""
-        query = described(message, queue)
-        if known_copies is not None:
-            query['knownCopies'] = known_copies
+        query = described(message, queue, known_copies)
         with self._lock:
             self.flush()
             tag = query['tag'] = self.tag_for(message, queue)
@@ -175,7 +180,7 @@ class RabbitRecord:
         """Like `enter_batched`, but needs no permit."""
         with self._lock:
             tag = self.tag_for(message, queue)
-            self._held[tag] = Held(call_of(message), queue, entry='', is_batched=True)
+            self._held[tag] = Held(call_of(message), queue, is_batched=True)
             self._unrecorded[tag] = message
             self._taken_by_queue[queue] += 1
 
@@ -194,17 +199,16 @@ class RabbitRecord:
 
     def record_keyed(self, tag: str, call: str, queue: str, entry: str) -> None:
         """Tracks a message that the Redis fetch script has already added to the record. Never raises."""
-        query = {'tag': tag, 'call': call, 'queue': queue, 'isLined': True}
+        task_id = call.rpartition('#')[0].rpartition('.')[0]
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
-            self._held[tag] = Held(call, queue, entry, is_keyed=True)
+            held = self._held[tag] = Held(call, queue, entry, is_keyed=True)
             self.flush()
-            self._run(self._take, [{**query, 'id': call.rpartition('#')[0].rpartition('.')[0]}], [])
+            self._run(self._take, [held.query(tag, isLined=True, id=task_id)], [])
 
     def finish_keyed(self, tag: str, over_seconds: int, removes_entry: bool) -> bool:
         """Returns whether the end was written. If not, it is written before any other request."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
-            leaving = _leaving(tag, self._held.pop(tag), over_seconds)
-            self._finished.append(Finished({**leaving, 'leavesBook': removes_entry}))
+            self._finished.append(self._held.pop(tag).finished(tag, over_seconds, removes_entry))
             self.flush()
             return True
         return False
@@ -239,8 +243,7 @@ class RabbitRecord:
         with self._lock:
             self.flush()
             held = self._held[tag]
-            query = {'tag': tag, 'call': held.call, 'queue': held.queue, 'isReleasing': True}
-            self._run(self._keep, [query], [held.entry])
+            self._run(self._keep, [held.query(tag, isReleasing=True)], [held.entry])
             held.is_released, held.is_returned = True, False
 
     def finish_batched(self, tag: str, over_seconds: int) -> bool:
@@ -252,7 +255,7 @@ class RabbitRecord:
             del self._held[tag]
             self._unrecorded.pop(tag, None)
             if held.entry or self._is_writing or self.permit.queues or len(self._finished) < MAX_UNRECORDED_ENDS:
-                self._finished.append(Finished(_leaving(tag, held, over_seconds)))
+                self._finished.append(held.finished(tag, over_seconds))
         return True
 
     def finish(self, tag: str, over_seconds: int) -> None:
@@ -261,7 +264,7 @@ class RabbitRecord:
             held = self._held.pop(tag)
             self._unrecorded.pop(tag, None)
             text = _sendable(held.entry) if held.is_released and not over_seconds else ''
-            self._finished.append(Finished(_leaving(tag, held, over_seconds), text))
+            self._finished.append(held.finished(tag, over_seconds, text=text))
             with contextlib.suppress(*REDIS_ERRORS):
                 self.flush()
 
@@ -269,7 +272,7 @@ class RabbitRecord:
         """Extends how long copies of these ended tasks, given with their tags, must not run. Never raises."""
         with self._lock, contextlib.suppress(*REDIS_ERRORS):
             self._finished += [
-                Finished({**_leaving(tag, held, over_seconds), 'leavesBook': False})
+                held.finished(tag, over_seconds, removes_entry=False)
                 for tag, held in ended
                 if not (self.has(tag) and self._held[tag].queue == held.queue)
             ]
@@ -278,7 +281,7 @@ class RabbitRecord:
     def call_under(self, tag: str) -> Held:
         """Only the call and its queue, since the entry may be large."""
         held = self._held[tag]
-        return Held(held.call, held.queue, entry='')
+        return Held(held.call, held.queue)
 
     def flush(self) -> None:
         """Writes the pending changes, after any that `flush_in_background` is writing."""
@@ -344,7 +347,7 @@ class RabbitRecord:
         """Also renews the permit. Most short tasks have ended by now, and never need an entry."""
         for tag, held in running.items():
             held.entry = entry_of(begun[tag], held.queue)
-        messages = [{'tag': tag, 'call': held.call, 'queue': held.queue} for tag, held in running.items()]
+        messages = [held.query(tag) for tag, held in running.items()]
         entries = [held.entry for held in running.values()]
         request = {'taken': taken, 'queues': list(self.batching.queues), 'incarnation': self._in_flight.incarnation}
         previous, requested_at = self.permit, time.monotonic()
@@ -369,14 +372,7 @@ class RabbitRecord:
 
     def _enter_again(self, lacking: dict[str, Held]) -> None:
         messages = [
-            {
-                'tag': tag,
-                'call': held.call,
-                'queue': held.queue,
-                'isReleased': held.is_released,
-                'isLined': held.is_keyed,
-            }
-            for tag, held in lacking.items()
+            held.query(tag, isReleased=held.is_released, isLined=held.is_keyed) for tag, held in lacking.items()
         ]
         are_kept = json.loads(self._run(self._keep, messages, [held.entry for held in lacking.values()]))
         for held, is_kept in zip(lacking.values(), are_kept):
@@ -388,7 +384,7 @@ class RabbitRecord:
             replies: list[dict[str, Any]] = json.loads(self._run(self._take, [query], [entry], nowMs=now_ms))
         except REDIS_ERRORS:
             # Perhaps only the reply was lost. Remove the entry, or every copy would wait for this worker.
-            self._finished.append(Finished(_leaving(query['tag'], Held(query['call'], query['queue'], entry), 0)))
+            self._finished.append(Held(query['call'], query['queue']).finished(query['tag'], 0))
             raise
         return replies[0]
 
@@ -406,25 +402,19 @@ def may_be_copy(message: Message) -> bool:
     return bool(message.delivery_info.get('redelivered')) or is_sent_again
 
 
-def described(message: Message, queue: str) -> dict[str, Any]:
+def described(message: Message, queue: str, known_copies: int | None) -> dict[str, Any]:
     """What the scripts need to tell a copy from a new call."""
     tag = tag_of(message)
-    query = {'tag': tag, 'call': call_of(message), 'id': tag.rpartition('.')[0], 'queue': queue}
-    return {**query, **_arrival_of(message)}
-
-
-def _arrival_of(message: Message) -> dict[str, Any]:
-    sending = message.headers.get(shared.BEAT_SENDING_HEADER)
-    arrival: dict[str, Any] = {'sending': sending} if isinstance(sending, str) else {}
+    query: dict[str, Any] = {'tag': tag, 'call': call_of(message), 'id': tag.rpartition('.')[0], 'queue': queue}
+    if known_copies is not None:
+        query['knownCopies'] = known_copies
+    if isinstance(message.headers.get(shared.BEAT_SENDING_HEADER), str):
+        query['sending'] = message.headers[shared.BEAT_SENDING_HEADER]
     if may_be_copy(message):
         end = message.body[-100:]
         has_no_chord = ENDS_WITHOUT_CHORD.search(end.encode() if isinstance(end, str) else bytes(end))
-        arrival.update(isAgain=True, endsWithResult=bool(has_no_chord) and not was_routed(message))
-    return arrival
-
-
-def _leaving(tag: str, held: Held, over_seconds: int) -> dict[str, Any]:
-    return {'tag': tag, 'call': held.call, 'queue': held.queue, 'overSeconds': over_seconds, 'leavesBook': True}
+        query.update(isAgain=True, endsWithResult=bool(has_no_chord) and not was_routed(message))
+    return query
 
 
 def _sendable(entry: str) -> str:

@@ -17,7 +17,6 @@ from .control_messages import ControlMessages
 from .control_queues import listen_under_any_name, make_exclusive
 from .existing_queues import ExistingQueues
 from .keyed_intake import KeyedIntake
-from .publisher_confirms import disconnect_if_interrupted, select_confirms_again
 from .republish import mark_if_republished, requeue_or_republish
 from .revokes_in_outage import RevokesInOutage
 from .unavailable_queues import declare_available, probe_before_consuming, reconnect_if_unavailable
@@ -95,19 +94,19 @@ class RabbitReplacements:
         )
         yield wrap(
             'kombu.transport.pyamqp:Channel.wait(self, method, callback, timeout, returns_tuple)',
-            disconnect_if_interrupted,
+            deadlines.disconnect_if_interrupted,
             deadlines.wait_with_deadline,
         )
         yield wrap(
             'kombu.transport.pyamqp:Channel.basic_publish_confirm(self)',
-            disconnect_if_interrupted,
+            deadlines.disconnect_if_interrupted,
             deadlines.allow_for_size,
         )
         # These two suspend deadlines during an alarm.
         yield wrap('kombu.transport.pyamqp:Connection._on_blocked(self)', partial(deadlines.mark_blocked, True))
         yield wrap('kombu.transport.pyamqp:Connection._on_unblocked(self)', partial(deadlines.mark_blocked, False))
         # Asks for publisher confirms on a reopened channel.
-        yield wrap('kombu.transport.pyamqp:Channel._do_revive(self)', select_confirms_again)
+        yield wrap('kombu.transport.pyamqp:Channel._do_revive(self)', deadlines.select_confirms_again)
 
     def _remote_control(self) -> Iterator[Replacement]:
         messages = ControlMessages(self._addresses)
