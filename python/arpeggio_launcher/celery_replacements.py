@@ -41,8 +41,8 @@ from .connections.changing_servers import ChangingServers
 from .connections.forked_pools import replace_inherited_locks
 from .connections.script_calls import run_on_busy_connection
 from .connections.sentinel_failover import SentinelFailover
-from .consuming.fixed_concurrency import refuse_resizing
 from .consuming.message_origin import record_origin
+from .consuming.operator_commands import refuse_resizing
 from .consuming.refused_consumer import reconnect_if_refused
 from .consuming.running_tasks import keep_running_jobs, keep_waiting_jobs_unsent, skip_exiting_process
 from .coroutines.deferred_wrappers import DROP_IF_LATE, IN_THREAD, REFUSE_IF_LATE, STORE_IN_THREAD

@@ -1,9 +1,13 @@
-"""Lets the worker exchange remote control with the operator in JSON, whatever serializers the app has for its tasks."""
+"""Adapts remote control to the operator.
+
+The worker exchanges commands with it in JSON, whatever serializers the app has for its tasks. It refuses the commands
+that would change its concurrency, from which the operator sizes the pool.
+"""
 
 from __future__ import annotations
 
 import json
-from typing import Any
+from typing import Any, Callable
 
 from celery.worker.worker import WorkController
 from kombu.pidbox import Node
@@ -16,6 +20,8 @@ OPERATOR_ROUTING_KEY = 'arpeggio-'
 SIGNED = {'auth', 'data'}
 # The same for kombu's serializers, in which anyone who reaches the broker can write a command.
 UNSIGNED = {'json', 'pickle', 'x-python-serialize', 'msgpack', 'x-msgpack', 'yaml', 'x-yaml'}
+# The same as `poolManagedCommand` in `worker-image/control/control-commands.ts`.
+REFUSAL = 'the WorkerPool controls this setting for all of its workers: change spec.concurrency in the WorkerPool'
 
 
 class NodeForOperator(Node):
@@ -37,3 +43,8 @@ def accept_operator_commands(sender: WorkController, **_: object) -> None:
     if mailbox.node_cls is Node and accepted & UNSIGNED and not accepted & SIGNED:
         mailbox.node_cls = NodeForOperator
         mailbox.accept = [*mailbox.accept, 'json']
+
+
+def refuse_resizing(handle: Callable[..., Any], node: Node, method: str, arguments: object = None) -> Any:
+    resizes = method in ('pool_grow', 'pool_shrink', 'autoscale')
+    return {'error': REFUSAL} if resizes else handle(node, method, arguments)
