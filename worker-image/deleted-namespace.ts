@@ -1,4 +1,4 @@
-// Finds out whether the namespace of a draining worker is being deleted, as `liveness/deleted_namespace.py` of the
+// Finds out whether the namespace of a draining worker is being deleted, as `liveness/forced_exits.py` of the
 // launcher does. Redis may have gone with the namespace, and the worker cannot tell that from an outage.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deletedNamespaceCheck } from '#core/pools/deleted-namespace-check.ts';

@@ -34,7 +34,7 @@ from .consuming.operator_commands import accept_operator_commands
 from .consuming.running_tasks import has_task
 from .eta_schedule.due_sender import DueSender
 from .large_values.volume import Volume
-from .liveness.deleted_namespace import exit_with_namespace
+from .liveness.forced_exits import exit_with_namespace
 from .liveness.hang_guard import HangGuard
 from .liveness.lease import RENEW_SECONDS
 from .liveness.process_replacement import FUTILE_VARIABLE

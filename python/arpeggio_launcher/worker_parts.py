@@ -51,10 +51,10 @@ from .large_values.sources import results_reader
 from .large_values.store import ValueStore
 from .large_values.volume import Volume
 from .liveness.ejection import Ejection
+from .liveness.forced_exits import LockedOut
 from .liveness.hang_guard import HangGuard
 from .liveness.kill_times import KillTimes
 from .liveness.lease import Lease
-from .liveness.locked_out import LockedOut
 from .liveness.main_loop import MainLoop
 from .liveness.process_replacement import ProcessReplacement
 from .liveness.work_done import WorkDone

@@ -23,7 +23,7 @@ from ..eta_schedule.schedule import Schedule
 from ..full_redis.time_limits import MemoryWaits
 from ..pod import Pod
 from ..pod_status import log
-from .locked_out import exit_with_children
+from .forced_exits import exit_with_children
 from .main_loop import MainLoop
 
 POLL_SECONDS = 5
