@@ -7,7 +7,7 @@ that only one broker or the pool `asyncio` needs are in `on_redis/replacements.p
 
 If a release lacks an attribute, the worker does not start, and its pool reports `CeleryUnsupported`. Other parameters
 make it report `SignaturesDiffer`. So prefer what Celery offers: signals (`run_worker.py`), a bootstep
-(`consuming/consumer_step.py`) or `Task.Request` (`endings/`).
+(`on_redis/intake.py`) or `Task.Request` (`endings/`).
 
 Some attributes of individual objects are set elsewhere:
 

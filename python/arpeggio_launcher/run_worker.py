@@ -27,7 +27,6 @@ from .connections.certificate_rules import disable_strict_check_for_ca_file
 from .connections.redis_errors import REDIS_ERRORS
 from .connections.servers import Servers
 from .connections.spare_connections import close_spares
-from .consuming.consumer_step import follow_connections
 from .consuming.in_flight_record import open_in_flight_record
 from .consuming.intake import is_shutting_down
 from .consuming.operator_commands import accept_operator_commands
@@ -157,7 +156,7 @@ def _connect_signals(parts: WorkerParts, layers: TaskLayers) -> None:
     if parts.pod.options.get('consumeBroadcasts', True):
         signals.worker_init.connect(consume_broadcasts, weak=False)
     if isinstance(parts.intake, RedisIntake):
-        signals.celeryd_init.connect(functools.partial(_follow_connections, parts.intake), weak=False)
+        signals.celeryd_init.connect(parts.intake.follow_connections, weak=False)
         signals.worker_init.connect(parts.loop_connection.record_worker, weak=False)
     if parts.servers.is_rabbitmq:
         signals.worker_init.connect(warn_of_expiring_tasks, weak=False)
@@ -166,10 +165,6 @@ def _connect_signals(parts: WorkerParts, layers: TaskLayers) -> None:
     signals.before_task_publish.connect(drop_headers, weak=False)
     signals.worker_shutting_down.connect(parts.stop_notice.on_shutdown, weak=False)
     signals.heartbeat_sent.connect(parts.lease.renew, weak=False)
-
-
-def _follow_connections(intake: RedisIntake, instance: WorkController, **_: object) -> None:
-    follow_connections(instance.app, intake.start_taking, intake.stop_taking)
 
 
 def _find_concerns(parts: WorkerParts, sender: WorkController, **_: object) -> None:

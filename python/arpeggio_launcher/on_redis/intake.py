@@ -13,9 +13,11 @@ import random
 import time
 from typing import Any, Callable, Iterator
 
+from celery import bootsteps
 from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
+from celery.worker.worker import WorkController
 from kombu.transport import virtual
 from kombu.transport.redis import Channel, MultiChannelPoller, QoS
 
@@ -58,6 +60,23 @@ class RedisIntake(Intake):
         self._claim_ahead: object = None
         # The message that Celery is getting, and its tag, until kombu counts it as delivered.
         self._delivering: tuple[object, str] | None = None
+
+    def follow_connections(self, instance: WorkController, **_: object) -> None:
+        """The step starts when the consumer of tasks is made and has no message yet, and stops with its connection."""
+        intake = self
+
+        class ArpeggioIntake(bootsteps.StartStopStep):
+            requires = ('celery.worker.consumer.tasks:Tasks',)
+
+            def start(self, consumer: Consumer) -> None:
+                intake.start_taking(consumer)
+
+            def stop(self, _consumer: Consumer) -> None:
+                intake.stop_taking()
+
+            terminate = stop
+
+        instance.app.steps['consumer'].add(ArpeggioIntake)
 
     def start_taking(self, consumer: Consumer) -> None:
         self.stop_taking()
