@@ -23,6 +23,7 @@ from ..connections.refused_writes import refused_writes
 from ..connections.script_calls import pack
 from ..connections.silent_redis import expect_reply
 from ..consuming.in_flight_record import InFlightRecord
+from ..consuming.running_tasks import snapshot_of
 from ..eta_schedule.schedule import Schedule
 from ..full_redis.refused_calls import is_redis_full
 from ..pod_status import log
@@ -30,7 +31,6 @@ from ..shared_with_operator import TAKE_FROM_REDIS_LUA
 from .held_messages import HeldMessages, Request, Taken
 from .idle_wait import IdleWait
 from .list_watch import ListWatch
-from .successor_claim import BLOCK_SECONDS, PARENT_SECONDS, step_with_successor
 from .waiting_acks import WaitingAcks
 
 TAKE_SHA = hashlib.sha1(TAKE_FROM_REDIS_LUA.encode()).hexdigest()
@@ -42,6 +42,10 @@ IDLE_CLAIM_SECONDS = 10
 IDLE_POLL_SECONDS = 0.24
 # The poll interval if no connection watches one of the lists in use.
 POLL_SECONDS = 0.1
+# How long a claim waits for a successor. The other lists are not polled meanwhile. Redis may end it up to 100 ms late.
+BLOCK_SECONDS = 0.1
+# How long that claim is put off for the end of the previous step, so that it takes that acknowledgement along.
+PARENT_SECONDS = 0.005
 
 Command = Sequence[object]
 
@@ -66,7 +70,7 @@ class Fetcher:
         self.sent_at = time.monotonic()
         # Whether Redis has refused the last request or poll.
         self.is_refused = False
-        # Whether the latest claim has waited for a step's successor (`successor_claim.py`).
+        # Whether the latest claim has waited for a step's successor (`fetch_successor`).
         self.has_waited = False
         # Only with prefork does the end of a task wake the loop.
         self.is_prefork = is_prefork
@@ -113,7 +117,11 @@ class Fetcher:
         self._send(self._claim(queues, limit, at_work, self.acks.take_all(), **fields))
 
     def fetch_successor(self, slots: int) -> bool:
-        """Sends a claim that waits for the successor of the step that was delivered last. Returns whether it has."""
+        """Sends a claim that waits for the successor of the step that was delivered last. Returns whether it has.
+
+        The claim follows a short `BLMOVE`, which saves the round trip of a wake-up. The script grants it only if the
+        next message was sent by that step, so a pod that is frozen or cut off gets no message this way.
+        """
         step, self._step = self._step, None
         if step is None:
             return False
@@ -221,7 +229,7 @@ class Fetcher:
         finally:
             self.request = None
         if may_be_step:
-            self._step = step_with_successor(messages[0].tag)
+            self._step = _step_with_successor(messages[0].tag)
             if self._step:
                 self.due_at = time.monotonic() + PARENT_SECONDS if len(state.reserved_requests) > 1 else 0
             else:
@@ -272,3 +280,16 @@ class Fetcher:
     def _block(self) -> None:
         seconds = IDLE_POLL_SECONDS if self.idle.block(self._open_queues) else POLL_SECONDS
         self.due_at = min(self._claim_at, time.monotonic() + seconds)
+
+
+def _step_with_successor(tag: str) -> Any:
+    """The request with this tag, if it will send a further step, and the worker runs at most its parent beside it.
+
+    A busier worker leaves the next step to whichever worker claims it first.
+    """
+    requests = snapshot_of(state.reserved_requests)
+    step = next((each for each in requests if each.message.delivery_tag == tag), None)
+    if step is None or any(each is not step and each.id != step.parent_id for each in requests):
+        return None
+    embed = step._payload[2]
+    return step if isinstance(embed, dict) and (embed.get('chain') or embed.get('callbacks')) else None

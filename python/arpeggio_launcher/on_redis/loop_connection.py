@@ -1,7 +1,8 @@
 """Lets Celery's main loop send its heartbeats, acknowledgements and replies to commands on one connection to Redis.
 
 Each kombu channel has a pool, and so a connection, although the loop sends one command at a time. Tasks, other threads
-and forked processes still use the pool of their channel, so none of them can delay the loop.
+and forked processes still use the pool of their channel, so none of them can delay the loop. A channel that only
+publishes opens no connection for consuming.
 """
 
 from __future__ import annotations
@@ -9,6 +10,7 @@ from __future__ import annotations
 import os
 import threading
 from operator import attrgetter
+from types import SimpleNamespace
 from typing import Any, Callable
 
 from celery.worker.worker import WorkController
@@ -38,6 +40,16 @@ class LoopConnection:
                 _ = channel.pool  # Creating the pool completes the channel's prefix for broadcasts.
                 channel = first
         return create(channel, asynchronous)
+
+
+def ping_on_publishing_connection(init: Callable[..., None], channel: Channel, *args: Any, **kwargs: Any) -> None:
+    """A new channel pings the server on its connection for BRPOP, which would stay open even if it never consumes."""
+    # `client` is a cached property, so kombu creates the real one when it first consumes.
+    vars(channel)['client'] = SimpleNamespace(ping=lambda: channel._create_client().ping())
+    try:
+        init(channel, *args, **kwargs)
+    finally:
+        vars(channel).pop('client', None)
 
 
 def _is_interchangeable(*channels: Channel) -> bool:

@@ -15,11 +15,10 @@ from ..consuming.refused_consumer import skip_if_refused
 from ..eta_schedule.entries import EntriesOnRedis
 from ..pod import Pod
 from ..replacing import Replacement, wrap
-from .channel_check import ping_on_publishing_connection
 from .closed_sockets import poll_open_sockets, remember_socket
 from .free_slots import FreeSlots
 from .intake import RedisIntake
-from .loop_connection import LoopConnection
+from .loop_connection import LoopConnection, ping_on_publishing_connection
 from .pod_bindings import bind_under_shared_name, unbind_direct_queue_at_shutdown
 
 

@@ -12,7 +12,7 @@ app = Celery('monitored', broker=os.environ['CELERY_BROKER_URL'])
 
 def note_root_span(name):
     """Names the innermost caller that is Celery or the launcher, but not its wrappers of their calls."""
-    wrappers = ('replacing.py', 'refused_results.py', 'refused_calls.py', 'script_calls.py', 'channel_check.py')
+    wrappers = ('replacing.py', 'refused_results.py', 'refused_calls.py', 'script_calls.py', 'loop_connection.py')
     files = [each.filename for each in reversed(traceback.extract_stack()) if not each.filename.endswith(wrappers)]
     caller = next((each for each in files if 'arpeggio_' in each or '/celery/' in each or '/kombu/' in each), '')
     os.write(1, f'root span {name} by {caller}\n'.encode())
