@@ -40,7 +40,6 @@ from .connections import silent_redis
 from .connections.changing_servers import ChangingServers
 from .connections.forked_pools import replace_inherited_locks
 from .connections.script_calls import run_on_busy_connection
-from .connections.sentinel_failover import SentinelFailover
 from .consuming.message_origin import record_origin
 from .consuming.operator_commands import refuse_resizing
 from .consuming.refused_consumer import reconnect_if_refused
@@ -513,10 +512,7 @@ class Replacements:
             yield wrap('redis.connection:Connection.on_connect(self)', full.ping_on_connect)
         if addresses.broker_sentinels or addresses.results_sentinels:
             # Leaves the old master after a failover.
-            yield wrap(
-                'redis.sentinel:SentinelManagedConnection.connect_to(self, address)',
-                SentinelFailover().leave_old_master,
-            )
+            yield wrap('redis.sentinel:SentinelManagedConnection.connect_to(self, address)', servers.leave_old_master)
 
     def _prefork(self) -> Iterator[Replacement]:
         processes, waits = self._parts.startup.processes, self._parts.full_redis.waits

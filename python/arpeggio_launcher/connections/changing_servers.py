@@ -1,4 +1,4 @@
-"""Keeps a worker connected to Redis and RabbitMQ through a failover behind one address, or a rotated password or CA.
+"""Keeps a worker connected to Redis and RabbitMQ through a failover, or a rotated password or CA.
 
 These methods wrap redis-py and kombu. A client keeps its credentials until the server rejects them, and then rereads
 the mounted Secret, so the Secret and the server may change in either order. The application's connections to other
@@ -10,8 +10,10 @@ from __future__ import annotations
 import contextlib
 import os
 import re
+import socket
 from typing import Any, Callable, Dict, Hashable, Tuple
 from urllib.parse import unquote
+from weakref import WeakSet
 
 from amqp.exceptions import AccessRefused, RecoverableConnectionError
 from kombu import Connection as BrokerConnection
@@ -41,6 +43,8 @@ class ChangingServers:
         self._current = dict(self._first)
         # The process that has yet to reach RabbitMQ for the first time.
         self._starting_process: int | None = os.getpid()
+        self._main_process = os.getpid()
+        self._to_masters: WeakSet[SentinelManagedConnection] = WeakSet()
 
     def connect_to_redis(self, connect: Callable[..., Any], connection: Connection, *args: Any, **kwargs: Any) -> Any:
         address = None if connection._sock else self._own_address(connection)
@@ -77,6 +81,23 @@ class ChangingServers:
                 raise RedisConnectionError(f'this Redis is no longer the primary: {error}') from error
             self._read_again(address)
             raise AuthenticationError(str(error)) from error
+
+    def leave_old_master(
+        self, connect_to: Callable[..., None], connection: SentinelManagedConnection, address: tuple[str, int]
+    ) -> None:
+        """When one connection finds another master through the Sentinels, the others are cut off from the old one.
+
+        Celery would wait forever for a master that hangs, or whose node is gone.
+        """
+        connect_to(connection, address)
+        if os.getpid() != self._main_process:
+            return  # The pool's processes have copies of the connections.
+        name = connection.connection_pool.service_name
+        for each in list(self._to_masters):
+            if each.connection_pool.service_name == name and (each.host, each.port) != tuple(address) and each._sock:
+                with contextlib.suppress(OSError):
+                    each._sock.shutdown(socket.SHUT_RDWR)
+        self._to_masters.add(connection)
 
     def connect_to_rabbitmq(self, establish: Callable[..., Any], transport: Any) -> Any:
         client = transport.client
