@@ -38,7 +38,7 @@ from .attempts.stopping import OwnRevocations
 from .batching.calls import defer_postrun, skip_repeated_prerun
 from .connections import silent_redis
 from .connections.changing_servers import ChangingServers
-from .connections.forked_pools import replace_inherited_locks
+from .connections.pools import replace_inherited_locks
 from .connections.script_calls import run_on_busy_connection
 from .consuming.message_origin import record_origin
 from .consuming.operator_commands import refuse_resizing

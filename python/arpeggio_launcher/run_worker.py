@@ -24,9 +24,9 @@ from .app_reports.worker_command import describe_command
 from .celery_replacements import Replacements
 from .connections.certificate_check import wait_for_right_certificates
 from .connections.certificate_rules import disable_strict_check_for_ca_file
+from .connections.pools import close_spares
 from .connections.redis_errors import REDIS_ERRORS
 from .connections.servers import Servers
-from .connections.spare_connections import close_spares
 from .consuming.in_flight_record import open_in_flight_record
 from .consuming.intake import is_shutting_down
 from .consuming.operator_commands import accept_operator_commands

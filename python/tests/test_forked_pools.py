@@ -3,7 +3,7 @@ from concurrent.futures import ThreadPoolExecutor
 
 import redis
 
-from arpeggio_launcher.connections.forked_pools import replace_inherited_locks
+from arpeggio_launcher.connections.pools import replace_inherited_locks
 from arpeggio_launcher.replacing import replace_all, wrap
 
 

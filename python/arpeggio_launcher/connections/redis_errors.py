@@ -1,6 +1,9 @@
 """The exceptions that a Redis command raises when the server is unreachable or rejects it."""
 
+from __future__ import annotations
+
 import re
+import ssl
 
 from ..shared_with_operator import FULL_REDIS_PATTERN, TEMPORARY_REFUSAL_PATTERN
 
@@ -31,3 +34,14 @@ def is_refusal(error: BaseException) -> bool:
     if isinstance(error, ResponseError):
         return not HANDLED_ELSEWHERE.search(reply_in(error))
     return is_temporary_refusal(error)
+
+
+def describe_client_limit(error: Exception) -> str | None:
+    """None for another cause. At `maxclients`, Redis closes a new connection after one error, or none with TLS."""
+    text, advice = str(error), 'raise maxclients, or run fewer worker pods'
+    if 'max number of clients' in text:
+        return f'Redis refuses new clients because it has reached maxclients: {advice}'
+    is_closed = isinstance(error.__context__, (ssl.SSLEOFError, ssl.SSLZeroReturnError, ConnectionResetError))
+    if is_closed and 'connecting to' in text:
+        return f'Redis closes new connections ({text}); if it has reached maxclients, {advice}'
+    return None

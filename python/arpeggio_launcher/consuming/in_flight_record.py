@@ -20,9 +20,8 @@ from redis import Redis
 from redis.client import Pipeline
 
 from .. import shared_with_operator as shared
-from ..connections.redis_errors import REDIS_ERRORS
+from ..connections.redis_errors import REDIS_ERRORS, describe_client_limit
 from ..connections.servers import Servers
-from ..full_redis.client_limit import describe_client_limit
 from ..full_redis.refused_calls import write_bounded
 from ..pod import Pod
 from ..pod_status import log

@@ -21,11 +21,12 @@ from redis.exceptions import ConnectionError as RedisConnectionError
 from redis.exceptions import ResponseError
 
 from ..connections.addresses import address_of, addresses_of
+from ..connections.pools import prefer_open_connections
+from ..connections.redis_errors import describe_client_limit
 from ..connections.servers import Servers
 from ..context_state import edit_state
 from ..pod_status import log
 from ..shared_with_operator import KEY_OVERHEAD_BYTES, STORE_IF_FREE_LUA
-from .client_limit import describe_client_limit, prefer_open_connections
 from .refused_calls import (
     APP_BOUNDED,
     APP_RESERVE,
