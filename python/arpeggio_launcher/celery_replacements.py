@@ -54,7 +54,7 @@ from .endings.watched_request import conclude_before_terminating
 from .errbacks import call_with_own_exception
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
 from .eta_schedule.entries import EntriesOnRedis
-from .eta_schedule.remote_control import RemoteControl
+from .eta_schedule.remote_control import include_schedule
 from .full_redis import refused_calls
 from .full_redis.time_limits import apply_with_gevent_limit
 from .large_values.arguments import restore_task_names, retry_with_values
@@ -430,7 +430,7 @@ class Replacements:
         yield wrap(
             'kombu.pidbox:Node.handle(self, method, arguments)',
             refuse_resizing,
-            RemoteControl(parts.schedule).include_schedule,
+            partial(include_schedule, parts.schedule),
             parts.primary_calls.watcher.handle_command,
         )
         if HAS_REVOKE:

@@ -24,32 +24,29 @@ from .schedule import Schedule
 TIMER_PRIORITY = 6
 
 
-class RemoteControl:
-    def __init__(self, schedule: Schedule) -> None:
-        self._schedule = schedule
+def include_schedule(
+    schedule: Schedule, handle: Callable[..., Any], node: Node, method: str, arguments: dict[str, Any] | None = None
+) -> Any:
+    reply, given = handle(node, method, arguments), arguments or {}
+    if method in ('revoke', 'terminate', 'revoke_by_stamped_headers'):
+        _store_revoke(schedule, method, given)
+    if method in ('scheduled', 'dump_schedule') and not given.get(HELD_ONLY_ARGUMENT):
+        return [*reply, *(_shown(text, node.hostname) for text in schedule.texts_for(node.hostname))]
+    return reply
 
-    def include_schedule(
-        self, handle: Callable[..., Any], node: Node, method: str, arguments: dict[str, Any] | None = None
-    ) -> Any:
-        reply, given = handle(node, method, arguments), arguments or {}
-        if method in ('revoke', 'terminate', 'revoke_by_stamped_headers'):
-            self._store_revoke(method, given)
-        if method in ('scheduled', 'dump_schedule') and not given.get(HELD_ONLY_ARGUMENT):
-            return [*reply, *(_shown(text, node.hostname) for text in self._schedule.texts_for(node.hostname))]
-        return reply
 
-    def _store_revoke(self, method: str, arguments: dict[str, Any]) -> None:
-        """The operator does the same. Either is enough."""
-        ids = arguments.get('task_id') or []
-        try:
-            if method == 'revoke_by_stamped_headers':
-                self._schedule.revoke_stamps(arguments.get('headers'))
-            else:
-                self._schedule.revoke([ids] if isinstance(ids, str) else ids)
-            if method == 'terminate' or arguments.get('terminate'):
-                self._schedule.store_termination(arguments)
-        except REDIS_ERRORS as error:
-            log(f'a revoke could not be stored; a worker that starts later may run the task: {error}')
+def _store_revoke(schedule: Schedule, method: str, arguments: dict[str, Any]) -> None:
+    """The operator does the same. Either is enough."""
+    ids = arguments.get('task_id') or []
+    try:
+        if method == 'revoke_by_stamped_headers':
+            schedule.revoke_stamps(arguments.get('headers'))
+        else:
+            schedule.revoke([ids] if isinstance(ids, str) else ids)
+        if method == 'terminate' or arguments.get('terminate'):
+            schedule.store_termination(arguments)
+    except REDIS_ERRORS as error:
+        log(f'a revoke could not be stored; a worker that starts later may run the task: {error}')
 
 
 def _shown(text: bytes, node_name: str) -> dict[str, Any]:
