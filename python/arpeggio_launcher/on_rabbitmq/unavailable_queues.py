@@ -9,7 +9,6 @@ from __future__ import annotations
 
 import contextlib
 import functools
-import re
 import socket
 import threading
 import time
@@ -21,12 +20,10 @@ from amqp.exceptions import NotFound, RecoverableConnectionError
 from celery import Celery
 from celery.worker.consumer import Consumer
 
+from ..connections.rabbit_errors import is_queue_unavailable
 from ..pod_status import log
 from .deadlines import SILENCE_SECONDS, break_connection
 
-UNAVAILABLE = re.compile(
-    'is down or inaccessible|is stopped by supervisor|has crashed and failed to restart|failed to perform operation on'
-)
 RECONNECT_SECONDS = 2
 # The other queues wait this long at a start. Later probes allow for a server that is merely slow.
 FIRST_REPLY_SECONDS = 5
@@ -38,7 +35,7 @@ def reconnect_if_unavailable(start: Callable[..., None], *args: Any, **kwargs: A
     try:
         start(*args, **kwargs)
     except NotFound as error:
-        if not UNAVAILABLE.search(str(error)):
+        if not is_queue_unavailable(error):
             raise
         time.sleep(RECONNECT_SECONDS)  # Celery does not pause, because connecting succeeds.
         raise RecoverableConnectionError(f'a queue is unavailable: {error.reply_text}') from None
@@ -92,7 +89,7 @@ def _unavailable_among(app: Celery, names: Iterable[str], seconds: float) -> set
 
     def on_reply(name: str, *reply: object) -> None:
         silent.discard(name)
-        if UNAVAILABLE.search(str(reply)):
+        if is_queue_unavailable(reply):
             refused.add(name)
 
     with app.connection_for_read(heartbeat=0) as client:  # A heartbeat would restart the time limit.

@@ -23,6 +23,7 @@ from kombu.exceptions import OperationalError
 from redis.exceptions import DataError, NoPermissionError
 
 from ..connections.addresses import address_of, addresses_of
+from ..connections.rabbit_errors import is_queue_unavailable
 from ..connections.redis_errors import is_refusal, is_temporary_refusal
 from ..connections.refused_writes import refused_writes
 from ..consuming.in_flight_record import InFlightRecord
@@ -141,11 +142,11 @@ def _is_awaited(error: BaseException, options: dict[str, Any]) -> bool:
 
 
 def is_transient(error: Exception, producer: Producer) -> bool:
-    """Whether a retry may succeed: the broker is unreachable or full, or the node of the queue is down."""
+    """Whether a retry may succeed: the broker is unreachable or full, or the queue is unavailable."""
     if isinstance(error, (DataError, NoPermissionError)) or 'WRONGTYPE' in str(error):
         return False
     if isinstance(error, NotFound):
-        return 'is down' in str(error)
+        return is_queue_unavailable(error)
     connection = producer.connection
     passing = (
         OperationalError,
