@@ -53,6 +53,7 @@ from .task_layers import TaskLayers
 from .unique.awaiting_calls import drop_headers
 from .user_app.app_routes import AppRoutes
 from .user_app.broadcast_queues import consume_broadcasts
+from .user_app.time_limits import record_worker_limits
 from .worker_parts import WorkerParts
 
 if TYPE_CHECKING:
@@ -150,6 +151,7 @@ def _connect_signals(parts: WorkerParts, layers: TaskLayers) -> None:
     signals.worker_init.connect(functools.partial(_find_concerns, parts), weak=False)
     signals.worker_init.connect(functools.partial(_prepare_worker, parts, layers), weak=False)
     signals.worker_init.connect(parts.startup.processes.watch, weak=False)
+    signals.worker_init.connect(record_worker_limits, weak=False)
     signals.worker_init.connect(accept_operator_commands, weak=False)
     signals.worker_init.connect(parts.full_redis.record_consumer_thread, weak=False)
     signals.celeryd_after_setup.connect(parts.requests.install_on_all_tasks, weak=False)

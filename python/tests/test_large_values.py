@@ -2,9 +2,11 @@ import contextlib
 import hashlib
 import sys
 import time
+from types import SimpleNamespace
 from urllib.parse import urlsplit
 
 import pytest
+from celery import Celery
 from celery.app.task import Context
 
 from arpeggio_launcher import shared_with_operator as shared
@@ -12,10 +14,11 @@ from arpeggio_launcher.large_values import memory_files
 from arpeggio_launcher.large_values.arguments import LargeArguments
 from arpeggio_launcher.large_values.object_store import failure_of
 from arpeggio_launcher.large_values.reader import ValueReader
-from arpeggio_launcher.large_values.results import PAUSES_SECONDS
+from arpeggio_launcher.large_values.results import PAUSES_SECONDS, pauses_within_limit, record_time_limit
 from arpeggio_launcher.large_values.sources import Sources, ValueUnavailable
 from arpeggio_launcher.large_values.store import StoreRefused, with_retries
 from arpeggio_launcher.large_values.volume import Volume
+from arpeggio_launcher.user_app import time_limits
 
 CONTENT = b'{"rows": [1, 2]}'
 NAME = 'run-1/' + hashlib.sha256(CONTENT).hexdigest()
@@ -126,3 +129,23 @@ class TestFetchingAhead:
         monkeypatch.setattr('arpeggio_launcher.large_values.arguments.MAX_BYTES', len(CONTENT) - 1)
         with pytest.raises(ValueUnavailable):
             fetched_ahead(volume, NAME)
+
+
+def pauses_of_task(**settings):
+    """As up to Celery 5.6, the task has no copy of the app's limits."""
+    app = Celery(set_as_current=False)
+    app.conf.update(settings)
+    task = SimpleNamespace(app=app, request=Context(), time_limit=None, soft_time_limit=None)
+    record_time_limit(task)
+    return pauses_within_limit(task.request)
+
+
+@pytest.mark.parametrize('setting', ['task_time_limit', 'task_soft_time_limit'])
+def test_the_retries_of_an_upload_end_before_a_time_limit_of_the_app(setting):
+    assert pauses_of_task(**{setting: 10}) == (0.25, 1, 4)
+
+
+def test_the_retries_of_an_upload_end_before_the_time_limit_of_the_workers_command_line(monkeypatch):
+    monkeypatch.setattr(time_limits, '_of_worker', None)
+    time_limits.record_worker_limits(SimpleNamespace(time_limit=10, soft_time_limit=None))
+    assert pauses_of_task(task_time_limit=600) == (0.25, 1, 4)

@@ -19,6 +19,7 @@ from celery import Task
 from celery.exceptions import SoftTimeLimitExceeded, TimeLimitExceeded
 
 from ..pod_status import log
+from ..user_app.time_limits import time_limits_of
 from .call import CLEANUP_SECONDS, CoroutineCall
 from .owner import Owner, has_outlived_task, owners
 
@@ -37,7 +38,7 @@ def wait_on_own_loop(task: Task | None, call: CoroutineCall, sets_timers: bool) 
     running: Any = asyncio._get_running_loop()
     is_nested = bool(call.owner.parent) and not call.is_blocking and _can_nest(running)
     loop = running if is_nested else _idle_loop()
-    soft, hard = _limits_of(task) if task and sets_timers else (None, None)
+    hard, soft = time_limits_of(task, task.request.timelimit) if task and sets_timers else (None, None)
     if is_nested and call.role == 'run' and has_outlived_task():  # It would hold up the task that runs now.
         call.coroutine.close()
         raise RuntimeError(f'{call.name} was applied by a task that has ended: await it, or send it with delay()')
@@ -102,15 +103,6 @@ def _leave_loop_of_parent() -> None:
 
 
 os.register_at_fork(after_in_child=_leave_loop_of_parent)
-
-
-def _limits_of(task: Task) -> tuple[float | None, float | None]:
-    hard, soft = task.request.timelimit or (None, None)
-    conf = task.app.conf
-    return (
-        soft or task.soft_time_limit or conf.task_soft_time_limit or None,
-        hard or task.time_limit or conf.task_time_limit or None,
-    )
 
 
 def _run_or_cancel(run_loop: Callable[[], None], call: CoroutineCall) -> None:

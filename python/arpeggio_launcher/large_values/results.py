@@ -22,6 +22,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..connections.refused_writes import refused_writes
 from ..context_state import edit_state, read_state
 from ..step_ids import is_step_id
+from ..user_app.time_limits import time_limits_of
 from .binary import encode_result, is_list
 from .memory_files import MAX_BYTES, OUTPUT, new_values, open_file
 from .preview import preview_of
@@ -231,8 +232,7 @@ def _may_store_arrays(request: Context) -> bool:
 
 
 def record_time_limit(task: Task, **_: object) -> None:
-    hard, soft = task.request.timelimit or (None, None)
-    limits = [limit for limit in (hard or task.time_limit, soft or task.soft_time_limit) if limit]
+    limits = [limit for limit in time_limits_of(task, task.request.timelimit) if limit]
     if limits:
         edit_state(task.request).limit_at = time.monotonic() + min(limits)
 
