@@ -53,7 +53,6 @@ from .endings.partial_reads import finish_partial_read, resume_partial_read, sto
 from .endings.watched_request import conclude_before_terminating
 from .errbacks import call_with_own_exception
 from .eta_schedule.early_messages import EarlyMessages, remember_if_kept
-from .eta_schedule.entries import EntriesOnRedis
 from .eta_schedule.remote_control import include_schedule
 from .full_redis import refused_calls
 from .full_redis.time_limits import apply_with_gevent_limit
@@ -130,10 +129,9 @@ class Replacements:
 
     def _on_redis(self) -> Iterator[Replacement]:
         parts = self._parts
-        intake, entries = cast(RedisIntake, parts.intake), cast(EntriesOnRedis, parts.entries)
-        reconnect = parts.main_loop.reconnect_soon
+        intake, reconnect = cast(RedisIntake, parts.intake), parts.main_loop.reconnect_soon
         return replacements_for_redis(
-            parts.pod, parts.servers, parts.in_flight, intake, entries, parts.loop_connection, reconnect
+            parts.pod, parts.servers, parts.in_flight, intake, parts.loop_connection, reconnect
         )
 
     def _startup(self) -> Iterator[Replacement]:

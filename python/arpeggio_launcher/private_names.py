@@ -60,6 +60,7 @@ ON_REDIS: Names = {
     ),
     'kombu.transport.redis:MultiChannelPoller': '_channels',
     'kombu.transport.redis:QoS': '_delivered _dirty',
+    'kombu.transport.redis:Transport': '_deliver',
     'kombu.transport.virtual:Message': '_raw',
 }
 ON_RABBITMQ: Names = {

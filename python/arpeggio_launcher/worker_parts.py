@@ -139,7 +139,7 @@ class WorkerParts:
         )
         self.history_client = servers.connect_to_results()
         self.record = Record(self.history_client, servers.results_prefix, pod)
-        self.attempts = AttemptObserver(self.record, self.intake, pod.node_name)
+        self.attempts = AttemptObserver(self.record, pod.node_name)
         self.logs = LogManager(pod, servers, self.history_client)
         self.requeues = Requeues(in_flight, self.settings)
         is_ejectable = pod.ejection.get('enabled', True)

@@ -13,6 +13,7 @@ from kombu.utils.imports import symbol_by_name
 from kombu.utils.json import loads
 
 from arpeggio_launcher.consuming.call_state import CallState, state_of
+from arpeggio_launcher.consuming.message_origin import set_origin
 from arpeggio_launcher.large_values.arguments import restore_task_names
 
 from .engine_time import to_real_time
@@ -43,6 +44,7 @@ class JobReader:
         message = self._channel.Message(loads(job['text']), channel=self._channel, accept=accept)
         if job['requeues']:
             message.delivery_info['redelivered'] = True
+        set_origin(message, job['queue'])
         return self._named(message)
 
     def request_of(self, job: dict[str, Any], message: Message, task: Task) -> Request:

@@ -48,9 +48,6 @@ class NoInFlightRecord:
 
     has_stopped = False
 
-    def queue_of(self, request: Request) -> str:
-        return str(job_state_of(request).job['queue'])
-
     def expect_settlement(self, *_: object, **__: object) -> None:
         pass
 

@@ -35,6 +35,7 @@ from arpeggio_launcher.replacing import replace_all, wrap
 from arpeggio_launcher.step_ids import is_carrier_id, is_of_workflow, replaced_step_of
 from arpeggio_launcher.task_layers import TaskLayers
 from arpeggio_launcher.user_app.batched_tasks import is_batch_task
+from arpeggio_launcher.user_app.time_limits import time_limits_of
 
 from . import link
 from .engine_time import seconds_of
@@ -61,9 +62,7 @@ class Runner:
         record: Any = LocalRecord()
         in_flight: Any = NoInFlightRecord()
         requeues = LocalRequeues({name for name, task in self._tasks.items() if task.acks_late})
-        conclusion = Conclusion(
-            in_flight, AttemptObserver(record, in_flight, HOSTNAME), in_flight, requeues, WorkDone()
-        )
+        conclusion = Conclusion(in_flight, AttemptObserver(record, HOSTNAME), in_flight, requeues, WorkDone())
         self._hook = RequestHook(conclusion, lambda: None)
         self._prepare_celery()
 
@@ -207,7 +206,8 @@ class Runner:
         return request
 
     def _about(self, job: dict[str, Any], request: Request) -> dict[str, Any]:
-        task, (hard, soft), conf = request.task, request.time_limits, self._app.conf
+        task, conf = request.task, self._app.conf
+        hard, soft = time_limits_of(task, request.time_limits)
         eta = fields_of(request.message).get('eta')
         return {
             'tag': job['tag'],
@@ -216,9 +216,8 @@ class Runner:
             'stepId': replaced_step_of(request),
             'etaMs': eta and seconds_of(eta) * 1000,
             'perSecond': 0 if conf.worker_disable_rate_limits else rate(task.rate_limit),
-            # Up to Celery 5.6, only the pool reads these two settings.
-            'softSeconds': soft or task.soft_time_limit or conf.task_soft_time_limit,
-            'hardSeconds': hard or task.time_limit or conf.task_time_limit,
+            'softSeconds': soft,
+            'hardSeconds': hard,
         }
 
     def _execute(self, request: Request, is_revoked: bool) -> None:

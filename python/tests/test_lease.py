@@ -7,6 +7,7 @@ from celery.worker import state
 
 from arpeggio_launcher.consuming.batch_load import BatchLoad
 from arpeggio_launcher.consuming.call_state import state_of
+from arpeggio_launcher.consuming.message_origin import ORIGIN
 from arpeggio_launcher.ending import Ending
 from arpeggio_launcher.endings.conclusion import Conclusion
 from arpeggio_launcher.liveness.lease import Lease
@@ -22,7 +23,7 @@ def test_a_worker_reports_a_terminated_task_as_running_until_its_code_has_stoppe
     )
     conclusion = Conclusion(Mock(), Mock(), Mock(), Mock(), work)
     ending = Ending('Stopped', {}, is_early=True)
-    request = Mock(acknowledged=acknowledged, delivery_info={}, request_dict={})
+    request = Mock(acknowledged=acknowledged, message=Mock(delivery_info={ORIGIN: 'q'}), request_dict={})
     state_of(request).runs_code = True
     state_of(request).end(ending)
 

@@ -3,6 +3,7 @@
 from unittest.mock import MagicMock
 
 from arpeggio_launcher.consuming import running_tasks
+from arpeggio_launcher.consuming.message_origin import ORIGIN
 from arpeggio_launcher.on_rabbitmq.intake import RabbitIntake
 
 
@@ -11,9 +12,10 @@ def test_a_celery_batches_call_from_rabbitmq_waits_until_a_pool_process_has_star
     monkeypatch.setattr('arpeggio_launcher.on_rabbitmq.intake.RabbitRecord', MagicMock())
     pod = MagicMock(options={}, queues=['celery'], slots=1, prefetch=2)
     intake = RabbitIntake(pod, MagicMock(), MagicMock(), MagicMock(waiting=[]), '')
-    dispatched, intake.queue_of = [], lambda _: 'celery'
+    dispatched = []
     intake._enter, intake._dispatch = lambda *_: True, dispatched.append
     message = MagicMock(spec=['channel', 'headers', 'properties'], headers={}, properties={})
+    message.delivery_info = {ORIGIN: 'celery'}
     request = MagicMock(acknowledged=False, message=message)
     request.task.name = 'embed'
 

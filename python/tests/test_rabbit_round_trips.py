@@ -12,6 +12,7 @@ from kombu.message import Message
 from redis.exceptions import RedisError
 
 from arpeggio_launcher import shared_with_operator as shared
+from arpeggio_launcher.consuming.message_origin import ORIGIN
 from arpeggio_launcher.on_rabbitmq.held_messages import HeldMessages
 from arpeggio_launcher.on_rabbitmq.keyed_intake import KeyedIntake
 from arpeggio_launcher.on_rabbitmq.paced_messages import PacedMessages
@@ -125,13 +126,13 @@ def test_the_oldest_prefetched_message_gets_a_free_worker_slot_unless_messages_w
     consumer, begun = MagicMock(), []
     consumer.timer.call_after = lambda seconds, call, args: seconds or call(*args)
     intake._consumer, intake._subscriptions.consumer, intake._dispatch = consumer, consumer.task_consumer, begun.append
-    intake.slots, intake.queue_of = lambda: 1, lambda _: 'work'
+    intake.slots = lambda: 1
     intake._paced = PacedMessages(consumer.timer, intake._take)
     if keyed_queues != 'none':
         intake._fetcher = SimpleNamespace(is_idle=lambda: keyed_queues == 'empty')
     for name in 'abc':
         request = MagicMock(id=name, message=Message(b'', headers={'id': name}, channel=MagicMock()))
-        request.acknowledged = False
+        request.acknowledged, request.message.delivery_info = False, {ORIGIN: 'work'}
         state.reserved_requests.add(request)
         intake._take(request)
     state.reserved_requests.remove(begun[0])

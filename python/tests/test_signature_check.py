@@ -43,7 +43,7 @@ def test_every_patch_in_the_worker_launcher_declares_the_parameters_of_the_funct
 
 def test_the_number_of_patched_names_does_not_grow_unnoticed():
     names = {each.target for each in declared_patches(with_beat=True)}
-    assert len(names) == 166, 'Any release may break a patch. Prefer a signal or an existing one, or change this.'
+    assert len(names) == 165, 'Any release may break a patch. Prefer a signal or an existing one, or change this.'
 
 
 def test_the_patches_of_a_worker_target_each_function_only_once():

@@ -27,6 +27,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.call_state import state_of
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.intake import Intake
+from ..consuming.message_origin import origin_of
 from ..consuming.running_tasks import is_batched
 from ..consuming.throttle import Throttle
 from ..dead_letters.writer import encode_dead_letter, keep_dead_letter, message_in
@@ -222,4 +223,4 @@ class Admission:
         entry = self.in_flight.entry_of(self.intake.tag_of(request)).decode()
         if entry:
             letter = encode_dead_letter('Poison', str(error), message_in(entry), request)
-            keep_dead_letter(self.in_flight, self.intake.queue_of(request), letter)
+            keep_dead_letter(self.in_flight, origin_of(request.message), letter)

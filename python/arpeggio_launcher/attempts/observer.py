@@ -5,7 +5,7 @@
 
 from __future__ import annotations
 
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
@@ -24,14 +24,10 @@ from ..user_app.batched_tasks import batch_size_of
 from .canvas_links import add_canvas_links
 from .record import Record
 
-if TYPE_CHECKING:
-    from ..consuming.intake import Intake
-
 
 class AttemptObserver:
-    def __init__(self, record: Record, intake: Intake, node_name: str) -> None:
+    def __init__(self, record: Record, node_name: str) -> None:
         self._record = record
-        self._intake = intake
         self._node_name = node_name
 
     def on_start(self, request: Request) -> None:
@@ -102,7 +98,7 @@ class AttemptObserver:
     def _attempt_of(self, request: Request) -> Attempt:
         call = state_of(request)
         if call.attempt is None:
-            event = self._first_event(request.id, request.name, self._intake.queue_of(request), request.request_dict)
+            event = self._first_event(request.id, request.name, origin_of(request.message), request.request_dict)
             if request.eta:
                 event['dueAtMs'] = int(request.eta.timestamp() * 1000)
             primary_id = primary_of(request.request_dict)

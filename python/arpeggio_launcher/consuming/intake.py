@@ -15,6 +15,7 @@ from celery.worker.request import Request
 from ..pod import Pod
 from ..suspects.isolation import Isolation
 from .instructions import Instructions
+from .message_origin import origin_of
 from .rate_limits import RateLimits
 from .running_tasks import requests_in_work, slots_taken_by, unreported_requests, unsettled_requests
 
@@ -59,7 +60,7 @@ class Intake(ABC):
         return pod.acks_late and self.slots() == pod.slots and not (has_rules or is_held_back or is_shutting_down())
 
     def is_limited(self, request: Request) -> bool:
-        return bool(request.task.rate_limit) or self.queue_of(request) in self._instructions.queue_rules
+        return bool(request.task.rate_limit) or origin_of(request.message) in self._instructions.queue_rules
 
     @abstractmethod
     def take_ahead(self, running: Request) -> None:
@@ -147,10 +148,6 @@ class Intake(ABC):
         """The tag of the request's message in the in-flight record."""
 
     @abstractmethod
-    def queue_of(self, request: Request) -> str:
-        """The queue from which the request's message came."""
-
-    @abstractmethod
     def is_dispatched(self, request: Request) -> bool:
         """Whether a reserved request has left the intake for Celery's pool."""
 
@@ -165,7 +162,3 @@ class Intake(ABC):
 
 def is_shutting_down() -> bool:
     return state.should_stop is not None or state.should_terminate is not None
-
-
-def routing_key_of(request: Request, pod: Pod) -> str:
-    return (request.delivery_info or {}).get('routing_key') or ','.join(pod.queues)

@@ -14,11 +14,15 @@ def record_origin(
     consume: Callable[..., Any], queue: Queue, consumer_tag: str = '', callback: Any = None, *args: Any, **kwargs: Any
 ) -> Any:
     def deliver(message: Any) -> Any:
-        # A copy: on Redis the original is part of the message's text.
-        message.delivery_info = {**(message.delivery_info or {}), ORIGIN: queue.name}
+        set_origin(message, queue.name)
         return callback(message)
 
     return consume(queue, consumer_tag, callback and deliver, *args, **kwargs)
+
+
+def set_origin(message: Message, queue: str) -> None:
+    # A copy: on Redis the original is part of the message's text.
+    message.delivery_info = {**(message.delivery_info or {}), ORIGIN: queue}
 
 
 def origin_of(message: Message) -> str:

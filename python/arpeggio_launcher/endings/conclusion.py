@@ -20,6 +20,7 @@ from celery.worker import state
 from celery.worker.request import Request
 
 from ..consuming.call_state import state_of
+from ..consuming.message_origin import origin_of
 from ..consuming.running_tasks import is_merged, unsettled_requests
 from ..consuming.throttle import Refused
 from ..ending import Ending, Settlement
@@ -65,7 +66,7 @@ class Conclusion:
     def expect_settlement(self, request: Request, returns: bool) -> None:
         if self.early and request.time_start and not state_of(request).has_ended:
             tag = state_of(request).early_tag = self.intake.tag_of(request)
-            self.early.mark_acknowledged(tag, self.intake.queue_of(request))
+            self.early.mark_acknowledged(tag, origin_of(request.message))
             if not returns:
                 self.attempts.on_early_ack(request)
         self.intake.expect_settlement(request, returns)

@@ -7,11 +7,10 @@ from __future__ import annotations
 
 import json
 import re
-from typing import Any, Callable
+from typing import Any
 
 from celery.worker.request import Request
 from kombu.message import Message
-from kombu.transport.redis import Transport
 from kombu.utils.json import dumps
 
 from ..consuming.message_origin import origin_of
@@ -29,16 +28,10 @@ class EntriesOnRedis:
     def __init__(self, queues: list[str], prefix: str) -> None:
         self._queues = queues
         self._prefix = prefix
-        self._delivering = ''
-
-    def record_queue(self, deliver: Callable[..., None], transport: Transport, message: object, queue: str) -> None:
-        """Remembers the queue being delivered. The message itself names only its exchange and its routing key."""
-        self._delivering = queue
-        deliver(transport, message, queue)
 
     def entry_for(self, request: Request) -> Entry | None:
         message = request.message
-        channel, queue = message.channel, self._delivering
+        channel, queue = message.channel, origin_of(message)
         if queue not in self._queues or queue in channel._fanout_queues:
             return None
         name = channel._q_for_pri(queue, channel._get_message_priority(message._raw, reverse=False))

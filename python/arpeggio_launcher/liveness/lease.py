@@ -23,7 +23,8 @@ from ..connections.refused_writes import refused_writes
 from ..consuming.batch_load import batch_load
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
-from ..consuming.intake import Intake, routing_key_of
+from ..consuming.intake import Intake
+from ..consuming.message_origin import origin_of
 from ..consuming.running_tasks import running_requests
 from ..pod import Pod
 from ..private_names import missing_for_speed
@@ -118,7 +119,7 @@ class Lease:
             bool(self.startup.blocked_since) or not self.intake.may_still_receive()
         )
         # The in-flight record does not have messages that were acknowledged before their tasks began.
-        early = [routing_key_of(each, self.pod) for each in running_requests() if each.acknowledged]
+        early = [origin_of(each.message) for each in running_requests() if each.acknowledged]
         report = {
             'pool': self.pod.worker_pool,
             'slots': self.pod.slots,

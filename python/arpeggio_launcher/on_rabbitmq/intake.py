@@ -151,7 +151,7 @@ class RabbitIntake(Intake):
 
     def expect_batches(self, request: Request) -> None:
         """One batch may wait while another runs. The count of a queue changes only with a new subscription."""
-        subscriptions, queue = self._subscriptions, self.queue_of(request)
+        subscriptions, queue = self._subscriptions, origin_of(request.message)
         count = min(self._pod.slots * max(2 * request.task.batch_size, self._pod.prefetch), MAX_PREFETCH_COUNT)
         if subscriptions.batch_counts.get(queue, 0) < count and not self._limits.is_keyed_queue(queue):
             subscriptions.batch_counts[queue] = count
@@ -180,7 +180,7 @@ class RabbitIntake(Intake):
         return kept
 
     def requeue_lost(self, request: Request, marks: dict[str, Any]) -> bool:
-        self._in_flight.record_loss(request.message, self.queue_of(request), marks)
+        self._in_flight.record_loss(request.message, origin_of(request.message), marks)
         request.message.is_unbegun = True  # The delivery limit of a quorum queue must not count it: see `republish.py`.
         return False
 
@@ -210,9 +210,6 @@ class RabbitIntake(Intake):
         # An expired or revoked request ends before its message is entered.
         tag: str = getattr(request.message, 'record_tag', '')
         return tag
-
-    def queue_of(self, request: Request) -> str:
-        return origin_of(request.message)
 
     def is_dispatched(self, request: Request) -> bool:
         return request in self._dispatched
@@ -248,7 +245,7 @@ class RabbitIntake(Intake):
             self._expiring.see(request.message)
         if request.message.channel.connection is None:
             state.task_ready(request)  # It will come again.
-        elif self._subscriptions.is_broadcast(self.queue_of(request)):
+        elif self._subscriptions.is_broadcast(origin_of(request.message)):
             # Every worker gets this task id, and the in-flight record would take the others' messages for copies.
             request.message.record_tag = ''
             request.acknowledge()
@@ -275,7 +272,7 @@ class RabbitIntake(Intake):
 
     def _enter(self, request: Request, since: float) -> bool:
         """Adds the message to the in-flight record if its task may begin. Otherwise holds, drops or requeues it."""
-        queue = self.queue_of(request)
+        queue = origin_of(request.message)
         if self._paced.join(request, queue, since):
             return False
         self._entering += 1
@@ -339,7 +336,7 @@ class RabbitIntake(Intake):
         return [each for each in dispatched if each not in self._remembered or self._holds(each)]
 
     def _holds(self, request: Request) -> bool:
-        return self.held.has(request.message, self.queue_of(request))
+        return self.held.has(request.message, origin_of(request.message))
 
     def _must_wait(self, request: Request) -> bool:
         """A batched call needs no free slot. It waits for a loaded process, and for a suspect to run alone."""
@@ -351,7 +348,7 @@ class RabbitIntake(Intake):
         return others >= self.slots() and self._is_full()
 
     def _can_begin(self, request: Request) -> bool:
-        is_limited = not self._limits.is_unlimited(self.queue_of(request)) or self._instructions.is_cordoned()
+        is_limited = not self._limits.is_unlimited(origin_of(request.message)) or self._instructions.is_cordoned()
         return not (is_limited or is_shutting_down() or self._must_wait(request))
 
     def _is_full(self) -> bool:
@@ -420,7 +417,7 @@ class RabbitIntake(Intake):
         for request, since in surplus:
             self._take(request, since)
         for each in blocked:
-            if self._outage.is_on and not self._outage.allows(each.request, self.queue_of(each.request)):
+            if self._outage.is_on and not self._outage.allows(each.request, origin_of(each.request.message)):
                 self._blocked.append(each)  # The next lease renewal that succeeds ends the outage.
             else:
                 self._take(*each)
@@ -468,8 +465,8 @@ class RabbitIntake(Intake):
             if time.monotonic() - waiting.since >= self._requeue_seconds and waiting in self._surplus:
                 self._surplus.remove(waiting)
                 # The worker is slow for the count of a batch, or the queue has other tasks too.
-                if self._subscriptions.batch_counts.pop(self.queue_of(waiting.request), None):
-                    self._subscriptions.leave(self.queue_of(waiting.request))
+                if self._subscriptions.batch_counts.pop(origin_of(waiting.request.message), None):
+                    self._subscriptions.leave(origin_of(waiting.request.message))
                 self._expiring.before_requeue(waiting.request.message)
                 self._requeue(waiting.request)
 
@@ -479,7 +476,7 @@ class RabbitIntake(Intake):
         message.is_unbegun = True  # See `republish.py`.
         if not may_be_copy(message) and self._outage.may_ask_redis():
             with contextlib.suppress(*REDIS_ERRORS):
-                message.is_new_call = self._in_flight.knows_equal_call(message, self.queue_of(request))
+                message.is_new_call = self._in_flight.knows_equal_call(message, origin_of(request.message))
         message.reject(requeue=True)
 
 

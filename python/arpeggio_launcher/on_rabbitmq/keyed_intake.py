@@ -24,6 +24,7 @@ from ..consuming.batch_load import batch_load
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
 from ..consuming.intake import HeldEta, is_shutting_down
+from ..consuming.message_origin import origin_of
 from ..consuming.running_tasks import slots_taken_by
 from ..pod import Pod
 from ..suspects.isolation import Isolation
@@ -179,7 +180,7 @@ class KeyedIntake(RabbitIntake):
     def _move_to_parking(self) -> None:
         """Parks the requests that the worker received before it knew that their queue is keyed."""
         for waiting in (self._surplus, self._blocked) if self._instructions.queue_rules else ():
-            for each in [each for each in waiting if self._instructions.has_key_rules(self.queue_of(each.request))]:
+            for each in [each for each in waiting if self._instructions.has_key_rules(origin_of(each.request.message))]:
                 if each not in waiting:  # Another greenlet has taken it meanwhile.
                     continue
                 waiting.remove(each)

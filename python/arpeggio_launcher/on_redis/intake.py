@@ -26,7 +26,7 @@ from ..connections.redis_errors import REDIS_ERRORS
 from ..consuming.batch_load import batch_load
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.instructions import Instructions
-from ..consuming.intake import Intake, is_shutting_down, routing_key_of
+from ..consuming.intake import Intake, is_shutting_down
 from ..consuming.running_tasks import slots_taken_by
 from ..dead_letters.faults import envelope_in
 from ..eta_schedule.schedule import Schedule
@@ -219,9 +219,6 @@ class RedisIntake(Intake):
     def tag_of(self, request: Request) -> str:
         tag: str = request.message.delivery_tag
         return tag
-
-    def queue_of(self, request: Request) -> str:
-        return routing_key_of(request, self._pod)
 
     def is_dispatched(self, request: Request) -> bool:
         return True

@@ -12,7 +12,6 @@ from ..connections.servers import Servers
 from ..connections.silent_redis import check_broadcasts, check_claim, send_heartbeat_once
 from ..consuming.in_flight_record import InFlightRecord
 from ..consuming.refused_consumer import skip_if_refused
-from ..eta_schedule.entries import EntriesOnRedis
 from ..pod import Pod
 from ..replacing import Replacement, wrap
 from .closed_sockets import poll_open_sockets, remember_socket
@@ -27,7 +26,6 @@ def replacements_for_redis(
     servers: Servers,
     in_flight: InFlightRecord,
     intake: RedisIntake,
-    entries: EntriesOnRedis,
     loop_connection: LoopConnection,
     reconnect_soon: Callable[..., None],
 ) -> Iterator[Replacement]:
@@ -41,8 +39,6 @@ def replacements_for_redis(
     # These two claim promptly when a slot becomes free.
     yield wrap('kombu.transport.redis:MultiChannelPoller.on_readable(self, fileno)', slots.read_and_set_timer)
     yield wrap('kombu.transport.redis:Transport.drain_events(self, connection, timeout)', slots.drain_briefly)
-    # Records the queue of a delayed message.
-    yield wrap('kombu.transport.redis:Transport._deliver(self, message, queue)', entries.record_queue)
     # Skips messages that the claim script has recorded.
     yield wrap('kombu.transport.redis:QoS.append(self, message, delivery_tag)', intake.count_as_delivered)
 

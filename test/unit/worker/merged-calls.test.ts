@@ -34,7 +34,7 @@ function received(id: string, headers: Readonly<Record<string, unknown>>) {
   const named = new Map(Object.entries(headers).map(([name, value]) => [name, json(value)]));
   const draft = { id, task: 'work', argsText: json([]), kwargsText: json({}), queue: 'q', deliveryTag: id };
   const text = encodeTaskMessage({ ...draft, headers: named });
-  const made = triageMessage({ text }, { tasks: new Map(), isRevoked: () => false, nowMs: 0 });
+  const made = triageMessage({ queue: 'q', text }, { tasks: new Map(), isRevoked: () => false, nowMs: 0 });
   if (made.todo !== 'End') throw new Error(made.todo);
   return made;
 }

@@ -128,12 +128,12 @@ describe('when a worker has taken a message from the broker', () => {
     },
     { why: 'a malformed message is set aside', text: 'x', want: { todo: 'Bury', error: { code: 'NotJson' } } },
   ])('it runs the task only if that is valid, due and still allowed to run: $why', ({ text, want }) =>
-    expect(triageMessage({ text }, around)).toMatchObject(want),
+    expect(triageMessage({ queue: 'q', text }, around)).toMatchObject(want),
   );
 });
 
 test('a task that was revoked in the meantime ends as revoked, without running', () => {
-  expect(triageMessage({ text: text(), isWithdrawn: true }, around)).toMatchObject({
+  expect(triageMessage({ queue: 'q', text: text(), isWithdrawn: true }, around)).toMatchObject({
     todo: 'End',
     outcome: { kind: 'Revoked', reason: 'revoked' },
   });
@@ -188,13 +188,14 @@ describe('when a worker takes a message for a task that it does not have registe
     },
   ] as const)(
     'it passes the message on if other workers know the task, and otherwise fails the task: $why',
-    ({ text, place, want }) => expect(triageMessage({ text }, { ...around, placeOf: () => place })).toMatchObject(want),
+    ({ text, place, want }) =>
+      expect(triageMessage({ queue: 'q', text }, { ...around, placeOf: () => place })).toMatchObject(want),
   );
 
   test('the message that it passes on to other workers keeps the time of its first forwarding, and does not count as redelivered', () => {
     const once = passedOn(5_000);
     expect(markUnknownTask(once, now)).toBe(once);
-    const received = triageMessage({ text: once.replace('"new"', '"known"') }, around);
+    const received = triageMessage({ queue: 'q', text: once.replace('"new"', '"known"') }, around);
     expect(received).toMatchObject({ todo: 'Run', message: { redelivered: false, priority: 0 } });
   });
 });

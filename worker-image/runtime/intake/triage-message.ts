@@ -57,12 +57,15 @@ export interface TriageContext {
 
 /** The first condition that is true decides. */
 export function triageMessage(
-  delivery: Pick<Delivery, 'text' | 'isWithdrawn'>,
+  delivery: Pick<Delivery, 'text' | 'queue' | 'isWithdrawn'>,
   context: TriageContext,
 ): TriageDecision {
   const decoded = decodeMessage(delivery.text);
   if (!decoded.ok) return { todo: 'Bury', error: decoded.error };
-  const message = withTaskDefaults(decoded.value, context.tasks.get(decoded.value.task));
+  // Retries and successors are sent to the queue that the routing key names, and an exchange's key may name none.
+  const routed =
+    decoded.value.routingKey === delivery.queue ? decoded.value : { ...decoded.value, routingKey: delivery.queue };
+  const message = withTaskDefaults(routed, context.tasks.get(routed.task));
   const merged = mergedEndOf(message);
   // A duplicate has run no code, so it can neither have been interrupted nor have killed a worker.
   const lost = merged === undefined ? lostBefore(message) : undefined;
