@@ -121,4 +121,5 @@ def _task_in(text: str) -> tuple[str | None, Context | None]:
     if not isinstance(task_id, str):
         task_id = next((found[1] for found in (each.search(text) for each in ID_PATTERNS) if found), None)
     is_step = step_of_client_id(task_id, headers)
-    return task_id, Context({STEP_ID_HEADER: step_header_of(headers)}, id=task_id) if is_step else None
+    step = Context({STEP_ID_HEADER: step_header_of(headers)}, id=task_id) if is_step else None
+    return task_id, step

@@ -6,12 +6,15 @@ A pod cannot write while another holds the lease, and one script moves a cursor 
 
 from __future__ import annotations
 
-from typing import NamedTuple, Sequence
+from typing import TYPE_CHECKING, NamedTuple, Sequence
 
 from redis import Redis
 
 from ..pod import Pod
 from ..shared_with_operator import BEAT_KEY, ORPHANED_SECONDS
+
+if TYPE_CHECKING:
+    from typing import Literal
 
 LEASE_SECONDS = 10
 
@@ -88,8 +91,8 @@ class StateStore:
     def release(self) -> None:
         self._call('release', [])
 
-    def read(self, part: str) -> dict[str, str]:
-        """The texts in `cursors` or `outbox`, by the name of their entry."""
+    def read(self, part: Literal['cursors', 'outbox']) -> dict[str, str]:
+        """The texts by the name of their entry."""
         return {name.decode(): text.decode() for name, text in self._client.hscan_iter(self._keys[part], count=1000)}
 
     def move(self, name: str, before: str, after: str, batch: MessageBatch) -> None:

@@ -37,7 +37,7 @@ def is_refusal(error: BaseException) -> bool:
 
 
 def describe_client_limit(error: Exception) -> str | None:
-    """None for another cause. At `maxclients`, Redis closes a new connection after one error, or none with TLS."""
+    """Advice if Redis is at `maxclients`. It then closes a new connection after one error, or none with TLS."""
     text, advice = str(error), 'raise maxclients, or run fewer worker pods'
     if 'max number of clients' in text:
         return f'Redis refuses new clients because it has reached maxclients: {advice}'

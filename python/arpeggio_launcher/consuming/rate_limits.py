@@ -11,7 +11,6 @@ The calls that an ejected pod skips wait in the same way, but then return to the
 from __future__ import annotations
 
 from collections import deque
-from dataclasses import dataclass, field
 from typing import Callable
 
 from celery.worker import state
@@ -34,33 +33,39 @@ MAX_SKIPPED = HEALTH_REPORT_LIMITS['skippedCalls']
 SKIPPED_RECHECK_SECONDS = 0.1
 
 
-@dataclass(eq=False)
 class RateLimits:
-    pod: Pod
-    instructions: Instructions
-    is_shutting_down: Callable[[], bool]
-    adjust_capacity: Callable[[Consumer, int], None]
-    give_back: Callable[[list[Request]], list[Request]]
-
-    _is_on: bool = False
-    # The maximum number of waiting tasks for which the worker takes an extra message.
-    _capacity: int = 0
-    # The waiting requests by task name, in the order of arrival.
-    _backlogs: dict[str, deque[Request]] = field(default_factory=dict)
-    _count: int = 0
-    _skipped: list[Request] = field(default_factory=list)
-    _expires_in_ms: int | None = None
+    def __init__(
+        self,
+        pod: Pod,
+        instructions: Instructions,
+        is_shutting_down: Callable[[], bool],
+        adjust_capacity: Callable[[Consumer, int], None],
+        give_back: Callable[[list[Request]], list[Request]],
+    ) -> None:
+        self._pod = pod
+        self._instructions = instructions
+        self._give_back = give_back
+        self._is_shutting_down = is_shutting_down
+        self._adjust_capacity = adjust_capacity
+        self._is_on = False
+        # The maximum number of waiting tasks for which the worker takes an extra message.
+        self._capacity = 0
+        # The waiting requests by task name, in the order of arrival.
+        self._backlogs: dict[str, deque[Request]] = {}
+        self._count = 0
+        self._skipped: list[Request] = []
+        self._expires_in_ms: int | None = None
 
     def take_over(self, worker: WorkController, multiplier: int) -> None:
         """`multiplier` is the app's own. With it, Celery's worker would hold as many messages as this one may."""
         self._is_on, worker.disable_rate_limits = not worker.disable_rate_limits, True
-        prefetch = self.pod.prefetch
-        self._capacity = self.pod.slots * (max(multiplier or MAX_MULTIPLIER, prefetch) + 1 - prefetch)
+        prefetch = self._pod.prefetch
+        self._capacity = self._pod.slots * (max(multiplier or MAX_MULTIPLIER, prefetch) + 1 - prefetch)
 
     def may_begin(self, worker: WorkController, request: Request) -> bool:
         """Takes a token if the task needs one. A revoked or merged task will not run, so it needs none."""
         bucket = worker.consumer.task_buckets[request.task.name] if self._is_on else None
-        is_skipped = self.instructions.skips(request.task.name)
+        is_skipped = self._instructions.skips(request.task.name)
         if request.expires:
             left_ms = int(request.expires.timestamp() * 1000) - cluster_clock.expiry_now_ms()
             self._expires_in_ms = min(left_ms, self._expires_in_ms or left_ms)
@@ -77,12 +82,12 @@ class RateLimits:
         """Frees the slot of the request. It goes to the worker again when it has its token."""
         state.task_ready(request)
         state_of(request).has_waited_for_token = True
-        if self.instructions.skips(request.task.name):
+        if self._instructions.skips(request.task.name):
             self._skip(worker, request)
             return
         self._count += 1
         if self._count <= self._capacity:
-            self.adjust_capacity(worker.consumer, 1)
+            self._adjust_capacity(worker.consumer, 1)
         name = request.task.name
         backlog = self._backlogs.setdefault(name, deque())
         backlog.append(request)
@@ -115,21 +120,21 @@ class RateLimits:
     def _skip(self, worker: WorkController, request: Request) -> None:
         self._skipped.append(request)
         if len(self._skipped) <= MAX_SKIPPED:
-            self.adjust_capacity(worker.consumer, 1)
+            self._adjust_capacity(worker.consumer, 1)
         if len(self._skipped) == 1:
             worker.consumer.timer.call_after(0, self._return_skipped, (worker, self._skipped))
 
     def _return_skipped(self, worker: WorkController, requests: list[Request]) -> None:
-        if self._skipped is not requests or self.is_shutting_down():
+        if self._skipped is not requests or self._is_shutting_down():
             return
-        skipped_task = self.instructions.skipped_task
+        skipped_task = self._instructions.skipped_task
         if all(request.task.name == skipped_task for request in requests):
             worker.consumer.timer.call_after(SKIPPED_RECHECK_SECONDS, self._return_skipped, (worker, requests))
             return
         self._skipped = []
         for _ in requests[:MAX_SKIPPED]:
-            self.adjust_capacity(worker.consumer, -1)
-        for request in self.give_back(requests):
+            self._adjust_capacity(worker.consumer, -1)
+        for request in self._give_back(requests):
             self._begin(worker, request)
 
     def _schedule_release(self, worker: WorkController, name: str, backlog: deque[Request]) -> None:
@@ -138,7 +143,7 @@ class RateLimits:
         worker.consumer.timer.call_after(seconds, self._release_due, (worker, name, backlog))
 
     def _release_due(self, worker: WorkController, name: str, backlog: deque[Request]) -> None:
-        while self._backlogs.get(name) is backlog and not self.is_shutting_down():
+        while self._backlogs.get(name) is backlog and not self._is_shutting_down():
             bucket = worker.consumer.task_buckets[name]
             if bucket and not bucket.can_consume(1):
                 self._schedule_release(worker, name, backlog)
@@ -151,8 +156,8 @@ class RateLimits:
     def _release(self, worker: WorkController, request: Request) -> None:
         self._count -= 1
         if self._count < self._capacity:
-            self.adjust_capacity(worker.consumer, -1)
-        if self.instructions.skips(request.task.name):
+            self._adjust_capacity(worker.consumer, -1)
+        if self._instructions.skips(request.task.name):
             self._skip(worker, request)
         else:
             self._begin(worker, request)

@@ -1,4 +1,7 @@
-"""Kills a draining worker that can no longer store its outcomes. Celery would retry until the grace period ends."""
+"""Kills a worker with its children.
+
+A draining worker is killed if it can no longer store its outcomes, or Celery would retry until the grace period ends.
+"""
 
 from __future__ import annotations
 

@@ -3,8 +3,8 @@
 py-amqp waits forever for a reply, and a proxy or a frozen server may keep a dead connection open. Writes have a
 deadline already, since py-amqp sets `TCP_USER_TIMEOUT`. Connections to other brokers get no deadline.
 
-Pools turn publisher confirms on, which Celery does not by default. Two patches here keep a task from waiting for a
-confirm that cannot come.
+Pools turn publisher confirms on, which Celery does not by default. `disconnect_if_interrupted` and
+`select_confirms_again` keep a task from waiting for a confirm that cannot come.
 """
 
 from __future__ import annotations

@@ -15,6 +15,7 @@ from typing import Any, Callable, Sequence
 
 from celery.worker import state
 from celery.worker.consumer import Consumer
+from celery.worker.request import Request as TaskRequest
 from kombu.transport.redis import Channel
 from kombu.utils.scheduling import priority_cycle, round_robin_cycle, sorted_cycle
 from redis.exceptions import NoScriptError, ResponseError
@@ -282,7 +283,7 @@ class Fetcher:
         self.due_at = min(self._claim_at, time.monotonic() + seconds)
 
 
-def _step_with_successor(tag: str) -> Any:
+def _step_with_successor(tag: str) -> TaskRequest | None:
     """The request with this tag, if it will send a further step, and the worker runs at most its parent beside it.
 
     A busier worker leaves the next step to whichever worker claims it first.

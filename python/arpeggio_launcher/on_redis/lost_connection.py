@@ -58,8 +58,9 @@ class LostConnection:
     def prepare_requeue(
         self, restore: Callable[..., Any], channel: Channel, payload: dict[str, Any], *args: Any, **kwargs: Any
     ) -> Any:
+        """Wraps kombu's requeue of one message, and adds the headers that say why it returns."""
         if hasattr(channel, 'arpeggio_fetcher'):
-            # Of kombu's transaction, a full Dragonfly would run the removal of the message and refuse its push.
+            # Fails early if the server is full: Dragonfly would remove the message, and then refuse its push.
             self._in_flight.client.set(self._in_flight.prefix + 'arp:probe', '', xx=True)
         headers, (_exchange, queue) = payload.get('headers'), args[:2]
         if isinstance(headers, dict):

@@ -8,7 +8,6 @@ from __future__ import annotations
 from typing import Any, Callable
 
 from celery import Celery, Task
-from celery.app.task import Context
 from celery.canvas import Signature, chunks, maybe_signature, xmap, xstarmap
 from celery.exceptions import Ignore
 
@@ -21,14 +20,14 @@ from .placeholders import headers_of
 
 def replace_and_mark(replace: Callable[..., Any], task: Task, sig: Signature) -> Any:
     request, name = task.request, sig.get('task')
-    headers = _step_headers_of(request)
-    if headers and not request.is_eager:
+    step_id = _step_of(task)
+    if step_id and not request.is_eager:
         # With these, the task that takes over the id of the step stores its result as the step would.
         names = RESULT_HEADERS if may_be_stored(request) else (shared.ARRAYS_HEADER,)
         values = {key: request.get(key) for key in names if request.get(key)}
         if step_id_of(request.id, request):
             values.update({shared.FOLLOWS_HEADER: {}, **headers_of(request)})
-        sig = _marked(task.app, headers, ending_in_one_task(task.app, sig), values)
+        sig = Marker(task, step_id).marked(ending_in_one_task(task.app, sig), values)
     try:
         return replace(task, sig)
     except Ignore as ignore:
@@ -38,38 +37,43 @@ def replace_and_mark(replace: Callable[..., Any], task: Task, sig: Signature) ->
 
 def marked_as_replacement(task: Task, sig: Signature) -> Signature:
     """Marks an additional task for which the step of `task` has to wait."""
-    headers = _step_headers_of(task.request)
-    return _marked(task.app, headers, sig, {}) if headers else sig
+    step_id = _step_of(task)
+    return Marker(task, step_id).marked(sig, {}) if step_id else sig
 
 
-def _step_headers_of(request: Context) -> dict[str, Any]:
-    """The headers of each task for which the step waits. Empty if the request belongs to no step."""
-    step_id = step_id_of(request.id, request) or request.get(shared.REPLACES_HEADER)
-    headers = {
-        shared.REPLACES_HEADER: step_id,
-        shared.STEP_ID_HEADER: step_header_of(request),
-        shared.MAY_RETRY_HEADER: bool(request.get(shared.MAY_RETRY_HEADER)),
-    }
-    return {name: value for name, value in headers.items() if value} if step_id else {}
+def _step_of(task: Task) -> str | None:
+    request = task.request
+    step_id: str | None = step_id_of(request.id, request) or request.get(shared.REPLACES_HEADER)
+    return step_id
 
 
-def _marked(app: Celery, headers: dict[str, Any], given: Signature, headers_of_last: dict[str, Any]) -> Signature:
-    """A copy with headers on all its tasks. The application may use its own signatures again."""
+class Marker:
+    def __init__(self, task: Task, step_id: str) -> None:
+        self._app = task.app
+        step_header = step_header_of(task.request)
+        self._headers = {
+            shared.REPLACES_HEADER: step_id,
+            **({shared.STEP_ID_HEADER: step_header} if step_header else {}),
+            **({shared.MAY_RETRY_HEADER: True} if task.request.get(shared.MAY_RETRY_HEADER) else {}),
+        }
 
-    def all_marked(tasks: Any, of_last: dict[str, Any]) -> list[Signature]:
+    def marked(self, given: Signature, headers_of_last: dict[str, Any]) -> Signature:
+        """A copy with headers on all its tasks. The application may use its own signatures again."""
+        sig = plain_copy(self._app, given)
+        if sig.subtask_type == 'chord':
+            is_one = isinstance(sig.tasks, Signature)
+            sig.kwargs['header'] = self.marked(sig.tasks, {}) if is_one else self._all_marked(sig.tasks, {})
+            sig.kwargs['body'] = sig.body and self.marked(sig.body, headers_of_last)
+        elif sig.subtask_type in ('chain', 'group'):
+            sig.kwargs['tasks'] = self._all_marked(sig.tasks, headers_of_last if sig.subtask_type == 'chain' else {})
+        else:
+            own = sig.options.get('headers') or {}
+            sig.options['headers'] = {**own, **self._headers, **headers_of_last}
+        return sig
+
+    def _all_marked(self, tasks: Any, headers_of_last: dict[str, Any]) -> list[Signature]:
         parts = list(tasks)
-        return [_marked(app, headers, part, of_last if at == len(parts) else {}) for at, part in enumerate(parts, 1)]
-
-    sig = plain_copy(app, given)
-    if sig.subtask_type == 'chord':
-        is_one = isinstance(sig.tasks, Signature)
-        sig.kwargs['header'] = _marked(app, headers, sig.tasks, {}) if is_one else all_marked(sig.tasks, {})
-        sig.kwargs['body'] = sig.body and _marked(app, headers, sig.body, headers_of_last)
-    elif sig.subtask_type in ('chain', 'group'):
-        sig.kwargs['tasks'] = all_marked(sig.tasks, headers_of_last if sig.subtask_type == 'chain' else {})
-    else:
-        sig.options['headers'] = {**(sig.options.get('headers') or {}), **headers, **headers_of_last}
-    return sig
+        return [self.marked(part, headers_of_last if at == len(parts) else {}) for at, part in enumerate(parts, 1)]
 
 
 def ending_in_one_task(app: Celery, given: Signature) -> Signature:

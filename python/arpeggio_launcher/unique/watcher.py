@@ -23,6 +23,7 @@ from kombu.pidbox import Node
 from kombu.utils.functional import maybe_list
 
 from .. import shared_with_operator as shared
+from ..consuming.attempt import CONTINUING_STATES
 from ..consuming.call_state import state_of
 from ..consuming.in_flight_record import InFlightRecord
 from ..ending import Ending
@@ -35,8 +36,6 @@ from .state_copies import copy_state, store_revoked
 POLL_SECONDS = shared.PRIMARY_POLL_MS / 1000
 # The thread pauses after each batch of polls, so that it takes a fifth of the process's time at most.
 PAUSE_SECONDS, BATCH_SECONDS = 0.2, 0.05
-# After these ends of a task, another message continues it.
-CONTINUED = ('Retrying', 'Requeued', 'Replaced')
 
 ReportEnd = Callable[[Task, AwaitingCall, 'Outcome | NotShared'], None]
 
@@ -76,7 +75,7 @@ class Watcher:
                 watch = self._watch(call, request.task)
                 watch.running.discard(request)
                 watch.was_active = True
-                if call.role == LAST and ending.state not in CONTINUED and not watch.running:
+                if call.role == LAST and ending.state not in CONTINUING_STATES and not watch.running:
                     del self._watches[call[:2]]
 
     def handle_command(
