@@ -79,8 +79,8 @@ class BatchJob:
         finally:
             self._journal.read()
             for call in self._calls:
-                has_begun = call.has_begun or call.skips_before_start or not has_first_hooks(self._task)
-                if has_begun and not call.end and call.index in self._journal.withdrawn:
+                is_cut_off = not call.end and call.index in self._journal.withdrawn
+                if is_cut_off and (call.has_begun or call.skips_before_start or not has_first_hooks(self._task)):
                     call.postrun = call.postrun or {'retval': None, 'state': None}
                 call.close()
 
@@ -217,7 +217,8 @@ class BatchJob:
         self._check_time(before)
         if journal.is_stopped:
             raise Interrupted
-        return [call for call in calls if call.index in journal.stage]
+        stage = set(journal.stage)
+        return [call for call in calls if call.index in stage]
 
     def _check_time(self, began_at: float) -> None:
         """The function may have caught the signal of its soft limit, or may return just before it is killed."""

@@ -95,9 +95,10 @@ class BatchResults:
         sent: list[Call] = []
         writes: list[Write] = []
         for call in calls:
-            write = None
-            with contextlib.suppress(EncodeError):
+            try:
                 write = self._encode(task, backend, call)
+            except EncodeError:
+                write = None
             if write:
                 sent.append(call)
                 writes.append(write)

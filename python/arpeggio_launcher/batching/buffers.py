@@ -26,7 +26,7 @@ from ..ending import error_in
 from ..memory.failed_tasks import free_variables
 from ..replacing import Wrapper
 from ..user_app.batched_tasks import batch_size_of
-from .outcomes import Outcomes, run_batch
+from .outcomes import Outcomes
 
 INTERNALS = ('_buffer', '_pending', '_count', '_tref', '_do_flush')
 
@@ -124,7 +124,7 @@ def _run_and_recover(trace: Callable[..., Any], task: Task, args: tuple[list[Any
     """A batch has no tracer of Celery, whose layers free a failed task's memory and check its CUDA context."""
 
     def run(*_: object) -> tuple[Any, bool]:
-        outcomes = run_batch(trace, task, args, *more)
+        outcomes = task.arpeggio_outcomes.observe(args[0], lambda: trace(task, args, *more))
         errors = [error_in(failure) for _, failure in outcomes if failure]
         free_variables(*errors)
         return outcomes, len(errors) == len(outcomes)

@@ -20,7 +20,7 @@ class Journal:
         self._offset = 0
         self._lock = threading.Lock()
         # The latest stage: the positions of the calls whose code it runs, and its start by the monotonic clock.
-        self.stage: tuple[int, ...] = ()
+        self.stage: list[int] = []
         self.stage_began_at = 0.0
         # Whether the job may begin no further stage.
         self.is_stopped = False
@@ -50,7 +50,7 @@ class Journal:
 
     def _apply(self, kind: str, *values: Any) -> None:
         if kind == 'stage' and not self.is_stopped:
-            self.stage, self.stage_began_at = tuple(at for at in values[0] if at not in self.withdrawn), values[1]
+            self.stage, self.stage_began_at = [at for at in values[0] if at not in self.withdrawn], values[1]
         elif kind == 'terminate':
             self.withdrawn.add(values[0])
             self.is_stopped |= values[0] in self.stage

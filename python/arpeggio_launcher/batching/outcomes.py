@@ -53,6 +53,7 @@ class Outcomes:
         signals.after_task_publish.connect(self._on_publish, sender=task.name, weak=False)
 
     def observe(self, requests: list[Any], trace: Callable[[], object]) -> list[tuple[bool, ExceptionInfo | None]]:
+        """Returns for each call whether its result was stored, and its failure."""
         backend = self._task.backend  # Each thread has its own.
         observers = vars(backend).setdefault('arpeggio_observers', set())
         if self not in observers:
@@ -130,11 +131,6 @@ class Outcomes:
         """Only the first outcome of a `unique` call counts."""
         if is_awaited(call.context):
             self._primary_calls.report(self._task, call.context, outcome)
-
-
-def run_batch(trace: Callable[..., Any], task: Task, args: tuple[list[Any]], *more: Any) -> Any:
-    """Returns for each call whether its result was stored, and its failure."""
-    return task.arpeggio_outcomes.observe(args[0], lambda: trace(task, args, *more))
 
 
 def info_of(error: object) -> ExceptionInfo:

@@ -60,12 +60,14 @@ class BatchLoad:
             self.latest_size = self.sizes[request.task.name] = self.size_of(request.task)
 
     def add(self, request: Request) -> None:
-        self.remove([request], -1)
-
-    def remove(self, requests: list[Request], step: int = 1) -> None:
         with self._lock:
-            self._waiting[requests[0].task.name] -= step * len(requests)
-            self.calls -= step * len(requests)
+            self._waiting[request.task.name] += 1
+            self.calls += 1
+
+    def remove(self, requests: list[Request]) -> None:
+        with self._lock:
+            self._waiting[requests[0].task.name] -= len(requests)
+            self.calls -= len(requests)
 
     def start(self, batch: object, requests: list[Request]) -> None:
         with self._lock:

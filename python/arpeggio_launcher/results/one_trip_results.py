@@ -14,7 +14,7 @@ import functools
 import hashlib
 import operator
 from types import FunctionType
-from typing import Any, Callable, NamedTuple
+from typing import Any, Callable
 
 from celery import VERSION, states
 from celery.app.task import Context, Task
@@ -39,21 +39,14 @@ OWN_MODULES = ('celery.backends.base', 'celery.backends.redis', replacing.__name
 _functions_of = operator.attrgetter(*PASSED_BY)
 
 
-class Encoded(NamedTuple):
-    # What `store_result` returns.
-    value: object
-    key: bytes
-    text: str | bytes
-
-
 def encode_result(
     backend: RedisBackend, task_id: str, result: object, state: str, traceback: str | None, request: Context | None
-) -> Encoded:
-    """What Celery would store, in a backend for which `can_store` is true."""
+) -> tuple[object, bytes, str | bytes]:
+    """What `store_result` would return, and the key and the text that it would write, if `can_store` is true."""
     value = backend.encode_result(result, state)
     meta = backend._get_result_meta(result=value, state=state, traceback=traceback, request=request)
     meta['task_id'] = task_id
-    return Encoded(value, backend.get_key_for_task(task_id), backend.encode(meta))
+    return value, backend.get_key_for_task(task_id), backend.encode(meta)
 
 
 class OneTripResults:
