@@ -80,6 +80,10 @@ BEAT: Names = {
 # These only make a worker faster. If a name is missing, the worker runs without that speedup, and reports it.
 SCRIPT_CALLS: Names = {'redis.connection:ConnectionPool': '_in_use_connections', 'redis.retry:Retry': '_retries'}
 ONE_TRIP_RESULTS: Names = {'celery.backends.redis:RedisBackend': '_get_task_meta_for _set_with_state _store_result'}
+JOB_WRITES: Names = {
+    'celery.concurrency.asynpool:AsynPool': '_all_inqueues',
+    'kombu.asynchronous.hub:Hub': 'consolidate_callback',
+}
 OVERLAPPING_BATCHES: Names = {'kombu.asynchronous.semaphore:LaxBoundedSemaphore': '_waiting'}
 
 # Some supported releases lack these, or the code that uses them allows for that. So they stop no worker, but

@@ -7,6 +7,7 @@ Each call stays a request of its own, which `running_batch.py` concludes. A batc
 from __future__ import annotations
 
 import contextlib
+import functools
 import math
 import threading
 import time
@@ -17,6 +18,7 @@ from celery.worker import state
 from celery.worker.consumer import Consumer
 from celery.worker.request import Request
 from celery.worker.worker import WorkController
+from kombu.asynchronous import Hub
 
 from ..attempts.observer import AttemptObserver
 from ..consuming.batch_load import SOON_SECONDS, batch_load
@@ -26,6 +28,7 @@ from ..consuming.running_tasks import snapshot_of, unsettled_requests
 from ..ending import Ending
 from ..kept_logs.manager import LogManager
 from ..pod import Pod
+from ..private_names import JOB_WRITES, allows_speedup
 from ..user_app.batched_tasks import is_batch_task
 from .batch_keys import batch_key_of
 from .call_marks import ALONE, ALONE_AFTER_HOOKS, DUE, CallMarks
@@ -115,10 +118,13 @@ class Batcher:
             first.execute_using_pool(pool)
             return
         self._running.add(batch)
-        events = self._worker.consumer.event_dispatcher
+        consumer = self._worker.consumer
+        events = consumer.event_dispatcher
         wants_reprs = bool(events and events.enabled and 'task' in (events.groups or {'task'}))
         enforces = self._pod.pool_type in ('prefork', 'gevent') or getattr(first.task, 'arpeggio_is_coroutine', False)
         batch.submit(pool, enforces_limits=enforces, wants_reprs=wants_reprs)
+        if pool.uses_semaphore and consumer.hub and _may_write_jobs():
+            consumer.timer.call_after(0, _write_jobs, (consumer.hub, pool._pool))
 
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         """The messages return to their queues when the connection ends, and Celery drops its timers and queued jobs."""
@@ -298,3 +304,17 @@ class Batcher:
             elif size:
                 self._timed_out.pop(request.task.name, None)
                 batch_load.resize(request.task, allowed)
+
+
+@functools.lru_cache(maxsize=None)
+def _may_write_jobs() -> bool:
+    return allows_speedup(JOB_WRITES)
+
+
+def _write_jobs(hub: Hub, pool: Any) -> None:
+    """Sends the waiting jobs to idle processes of the prefork pool, without asking which pipes are writable.
+
+    Celery would do that only after its next poll, whose messages it delivers first. Those are the calls of the next
+    batch, so the device would idle for milliseconds. A timer calls this, so that the batch before is concluded first.
+    """
+    hub.consolidate_callback(list(pool._all_inqueues - pool._busy_workers))
