@@ -37,17 +37,14 @@ def loop(monkeypatch):
 
     try:
         run_until(lambda: pool._all_inqueues)
-        yield SimpleNamespace(hub=hub, pool=pool, start_batch=start_batch, run_until=run_until)
+        yield SimpleNamespace(pool=pool, start_batch=start_batch, run_until=run_until)
     finally:
         pool.terminate()
         hub.close()
 
 
-def test_an_idle_process_gets_its_batch_after_the_current_callback_and_before_the_loop_polls(loop):
+def test_an_idle_process_gets_its_batch_at_once(loop):
     job = loop.start_batch(3)
-    assert list(loop.pool.outbound_buffer) == [job]
-
-    loop.hub.fire_timers()
 
     assert not loop.pool.outbound_buffer
     loop.run_until(job.ready)

@@ -124,7 +124,7 @@ class Batcher:
         enforces = self._pod.pool_type in ('prefork', 'gevent') or getattr(first.task, 'arpeggio_is_coroutine', False)
         batch.submit(pool, enforces_limits=enforces, wants_reprs=wants_reprs)
         if pool.uses_semaphore and consumer.hub and _may_write_jobs():
-            consumer.timer.call_after(0, _write_jobs, (consumer.hub, pool._pool))
+            _write_jobs(consumer.hub, pool._pool)
 
     def forget_waiting(self, on_close: Callable[..., Any], consumer: Consumer) -> Any:
         """The messages return to their queues when the connection ends, and Celery drops its timers and queued jobs."""
@@ -314,7 +314,7 @@ def _may_write_jobs() -> bool:
 def _write_jobs(hub: Hub, pool: Any) -> None:
     """Sends the waiting jobs to idle processes of the prefork pool, without asking which pipes are writable.
 
-    Celery would do that only after its next poll, whose messages it delivers first. Those are the calls of the next
-    batch, so the device would idle for milliseconds. A timer calls this, so that the batch before is concluded first.
+    Celery would first conclude the calls of the batch before, poll, and deliver those of the next batch. The device
+    would idle for milliseconds.
     """
     hub.consolidate_callback(list(pool._all_inqueues - pool._busy_workers))
