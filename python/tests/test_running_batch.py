@@ -13,6 +13,7 @@ from arpeggio_launcher.batching.journal import Journal
 from arpeggio_launcher.batching.running_batch import RunningBatch
 from arpeggio_launcher.consuming.batch_load import batch_load
 from arpeggio_launcher.consuming.call_state import state_of
+from arpeggio_launcher.user_app import time_limits
 
 
 @pytest.fixture
@@ -31,11 +32,12 @@ def request_of(task):
 
 
 @pytest.fixture
-def job(task, tmp_path):
+def job(monkeypatch, task, tmp_path):
     """A submitted batch of two calls, in a pool with the limits of `--time-limit 30 --soft-time-limit 20`."""
     requests, undecided = [request_of(task), request_of(task)], []
     batch = RunningBatch(requests, lambda _, calls: undecided.extend(each for each, _ in calls), str(tmp_path))
-    pool = Mock(options={'timeout': 30, 'soft_timeout': 20})
+    monkeypatch.setattr(time_limits, '_of_worker', time_limits.TimeLimits(hard=30, soft=20))
+    pool = Mock()
     batch.submit(pool, enforces_limits=True, wants_reprs=False)
     options = pool.apply_async.call_args[1]
     order = options['args'][2]

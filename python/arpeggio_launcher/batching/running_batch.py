@@ -29,6 +29,7 @@ from ..ending import error_in
 from ..endings.watched_request import conclude_if_ended
 from ..pod_status import log
 from ..raised_errors import brief
+from ..user_app.time_limits import time_limits_of
 from .batch_job import Order, run_batch
 from .journal import Journal
 
@@ -61,15 +62,8 @@ class RunningBatch:
             state_of(request).start_in_batch(self, index, len(self.requests))
         if not pool.uses_semaphore:  # Only prefork drops the jobs that have not begun when a connection ends.
             unsettled_requests.update(self.requests)
-        (hard, soft), conf = first.time_limits, task.app.conf
-        hard, soft = hard or task.time_limit, soft or task.soft_time_limit
-        # Only the pool knows the limits of the worker's command line, and up to Celery 5.6 those of the settings.
-        of_pool = getattr(pool, 'options', {})
-        limits = (
-            hard or of_pool.get('timeout') or conf.task_time_limit,
-            soft or of_pool.get('soft_timeout') or conf.task_soft_time_limit,
-        )
-        self._hard_limit = limits[0] or 0
+        limits = time_limits_of(task, first.time_limits)
+        self._hard_limit = limits.hard or 0
         self.limit = min(filter(None, limits), default=None) if enforces_limits else None
         messages = [(each.request_dict, each._payload[2]) for each in self.requests]
         has_begun, is_fast = state_of(first).has_run_hooks, task.app.use_fast_trace_task
@@ -81,8 +75,8 @@ class RunningBatch:
             timeout_callback=self._on_timeout,
             error_callback=self._on_failure,
             callback=self._on_return,
-            soft_timeout=soft,
-            timeout=hard,
+            soft_timeout=first.time_limits[1] or task.soft_time_limit,
+            timeout=first.time_limits[0] or task.time_limit,
         )
         for request in self._open.values():
             request._apply_result = None if job is None else weakref.ref(job)
