@@ -4,12 +4,12 @@ import { whyQueue } from '#core/reports/why/queues/why-queue.ts';
 import type { ObservedPool, ObservedQueue } from '#core/reports/why/why.ts';
 
 /** A pool of at most two pods with eight slots each. Each ready pod runs a suspect. */
-function explain(replicas: number, readyReplicas: number, waiting = 2) {
+function explain(replicas: number, readyReplicas: number, waiting = 2, spec = {}) {
   const conditions = [{ type: 'Ready', status: 'True', reason: 'Ready', message: '' }];
   const slots = { busy: readyReplicas, free: 0, closedForSuspects: 7 * readyReplicas };
   const pool = {
     metadata: { name: 'work', namespace: 'ml' },
-    spec: { queues: ['jobs'], autoscaling: { maxReplicas: 2 } },
+    spec: { queues: ['jobs'], autoscaling: { maxReplicas: 2 }, ...spec },
     status: { conditions, replicas, readyReplicas, slots },
   } as unknown as ObservedPool;
   const queue = {
@@ -35,4 +35,9 @@ test('while another pod starts, `kubectl arpeggio why` still says that a task su
 
 test('`kubectl arpeggio why` shows how many worker slots are blocked while a task suspected of killing a worker runs alone', () => {
   expect(explain(1, 1, 0).ofPool.sentence).toContain('1 of 8 slots busy, and 7 closed');
+});
+
+test("`kubectl arpeggio why` names a pool's model server as a possible cause of its suspects", () => {
+  const { sentence } = explain(1, 1, 2, { neededSidecars: ['model'] }).ofQueue;
+  expect(sentence).toContain('a worker of WorkerPool work or its server model died');
 });

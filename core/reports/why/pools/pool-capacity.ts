@@ -1,6 +1,7 @@
 // Part of `kubectl arpeggio why`: checks whether a WorkerPool has a free worker slot, and otherwise explains why it has
 // no more capacity. Its pods may be starting, it may be at its maximum size, or its autoscaler may be configured to let
 // tasks wait.
+import { serverNamesOf } from '#core/resources/worker-pool/servers.ts';
 import { patchCommand, podsCommand, scaleCommand } from '../suggested-commands.ts';
 import { otherScalerCauses } from './other-scaler-cause.ts';
 import { faultCause } from './pool-blockers.ts';
@@ -59,8 +60,10 @@ export function fullPoolCause(pool: ObservedPool, context: WhyContext): Cause | 
 export function suspectCause(pool: ObservedPool): Cause | undefined {
   const { metadata, status: { slots, replicas = 0 } = {} } = pool;
   if (slots?.closedForSuspects === undefined) return undefined;
+  const servers = serverNamesOf(pool.spec).map((name) => ` or its server ${name}`);
   const fact =
-    `a worker of WorkerPool ${metadata.name} died, and each task that it was running is a suspect and runs alone, ` +
+    `a worker of WorkerPool ${metadata.name}${servers.join('')} died, ` +
+    'and each task that it was running is a suspect and runs alone, ' +
     `to find the cause; this closes ${pluralize(slots.closedForSuspects, 'slot')} until those tasks have ended`;
   const cause = { cause: 'SuspectRunsAlone', pool: metadata.name } as const;
   return replicas < maxPodsOf(pool)
