@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
+import hashlib
 import os
 import uuid
 from pathlib import Path
-from urllib.parse import quote
 
 import numpy as np
 
@@ -38,4 +38,5 @@ def nearest(vector: np.ndarray, count: int) -> list[str]:
 
 
 def file_of(source: str) -> Path:
-    return INDEX / (quote(source, safe='') + '.npz')
+    # The name is a hash, because a source's path can exceed the 255 bytes of a file name.
+    return INDEX / f'{hashlib.sha256(source.encode()).hexdigest()}.npz'

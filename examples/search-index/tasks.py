@@ -23,6 +23,7 @@ MODEL = os.environ.get('MODEL', 'sentence-transformers/all-MiniLM-L6-v2')
 PASSAGE_LENGTH = 800
 
 app = Celery('tasks')
+app.conf.task_default_queue = 'read'
 
 
 @functools.lru_cache(maxsize=1)
@@ -60,7 +61,10 @@ def to_records(documents: list[dict]) -> list[dict]:
 
 @app.task
 def list_documents(folder: str) -> list[str]:
-    return sorted(str(path) for path in Path(folder).iterdir())
+    paths = sorted(str(path) for path in Path(folder).rglob('*') if path.is_file())
+    if not paths:
+        raise ValueError(f'{folder} does not exist or has no files')
+    return paths
 
 
 @app.task(base=BatchTask, batch_size=16)

@@ -1,6 +1,6 @@
 // Runs the commands of `docs/start/search-index.md` with the real model, on a laptop and on real pods. There is no real
 // GPU: the node only offers the resource.
-import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { dump, load, loadAll } from 'js-yaml';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
@@ -29,6 +29,8 @@ const app = mkdtempSync('/tmp/arpeggio-index-app-');
 const timeoutMs = 400_000;
 /** Longer than the queues' `largeValues.above`. Only its last passage is about owls. */
 const longText = `${'The committee approved the minutes of its last meeting. '.repeat(400)}${'Owls hunt mice at night. '.repeat(40)}`;
+/** In a subfolder, and too long to be one file name. */
+const longPath = `documents/long/${'議'.repeat(80)}.txt`;
 /** The passages of baking, bicycles, empty, long, tides and tomatoes. */
 const passages = [1, 1, null, 30, 1, 1];
 let pytorch: PyTorchInstallation;
@@ -44,7 +46,8 @@ beforeAll(async () => {
   pytorch = await pythonWithPyTorch();
   cpSync(join(REPOSITORY, 'examples/search-index'), app, { recursive: true });
   chmodSync(app, 0o755);
-  writeFileSync(join(app, 'documents/long.txt'), longText);
+  mkdirSync(join(app, dirname(longPath)));
+  writeFileSync(join(app, longPath), longText);
 });
 
 afterAll(async () => {
@@ -140,7 +143,7 @@ describe('the search-index example on real pods', () => {
 
   test('a question finds the right document, also by the end of a long one', async () => {
     expect(await bestMatch()).toBe('documents/baking.txt');
-    expect(await bestMatch('Which bird is nocturnal?')).toBe('documents/long.txt');
+    expect(await bestMatch('Which bird is nocturnal?')).toBe(longPath);
   });
 
   test('shards are indexed without their bad line, and a rerun does only the new shard', async () => {
