@@ -85,7 +85,7 @@ async function status(folder: string): Promise<void> {
 }
 
 async function main(args: readonly string[]): Promise<void> {
-  const [command = 'help', ...rest] = args;
+  const [command = 'help', ...rest] = args.some((each) => each === '--help' || each === '-h') ? [] : args;
   const folder = clusterFolder();
   if (command === 'up') return up(folder, levelOf(rest));
   if (command === 'load') return load(folder, rest);
@@ -96,7 +96,7 @@ async function main(args: readonly string[]): Promise<void> {
     kubeconfig(folder);
     return;
   }
-  if (command !== 'help' && command !== '--help') throw new Error(`unknown command ${command}\n${USAGE}`);
+  if (command !== 'help') throw new Error(`unknown command ${command}\n${USAGE}`);
   console.log(USAGE);
 }
 

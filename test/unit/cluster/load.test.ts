@@ -2,6 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { tryCommand } from '../../../tools/cluster/command.ts';
+import { REPOSITORY } from '../../../tools/cluster/folders.ts';
 import { parseImageSource } from '../../../tools/cluster/load.ts';
 
 const home = mkdtempSync(join(tmpdir(), 'arpeggio-load-'));
@@ -35,4 +37,11 @@ describe('the command that loads an image into a test cluster', () => {
   ])('rejects invalid arguments and says how to fix them: $why', ({ args, says }) => {
     expect(() => parseImageSource(args, home)).toThrow(says);
   });
+});
+
+test.each(['load tasks --help', 'up -h'])('`npm run cluster -- %s` prints the usage', async (args) => {
+  const env = { ARPEGGIO_CLUSTER_DIR: join(home, 'cluster'), ARPEGGIO_CLUSTER: '', INIT_CWD: join(home, 'empty') };
+  const main = join(REPOSITORY, 'tools/cluster/main.ts');
+  const { code, stdout } = await tryCommand(process.execPath, [main, ...args.split(' ')], { env });
+  expect([code, stdout.split('\n')[0]]).toEqual([0, 'usage: npm run cluster -- <command>']);
 });
