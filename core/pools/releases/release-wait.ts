@@ -148,7 +148,11 @@ function obstacleOf(awaited: AwaitedRelease, pool: PoolReleases, { policy, nowMs
     'RollingOut',
     `is rolling out: ${describeRollout(awaited, pool)}`,
   ];
-  return { pool: pool.pool, reason, message: `the release of WorkerPool ${pool.pool} ${what}` };
+  const message =
+    pool.wanted === ''
+      ? `WorkerPool ${pool.pool} was deleted, and ${olderPodsOf(awaited, pool)} of its pods can still take tasks`
+      : `the release of WorkerPool ${pool.pool} ${what}`;
+  return { pool: pool.pool, reason, message };
 }
 
 /** Why `Preferred` stops waiting. */
@@ -168,7 +172,6 @@ function setbackOf(
 function describeRollout(awaited: AwaitedRelease, pool: PoolReleases): string {
   const olderPods = olderPodsOf(awaited, pool);
   const left = olderPods === 0 ? 'no new pod is ready' : `${pluralize(olderPods, 'older pod')} can still take tasks`;
-  if (pool.wanted === '') return `the pool was deleted, and ${left}`;
   if (awaited.failingSince === undefined) return left;
   return `${left}, and the run will fail unless this passes: ${pool.fault?.message}`;
 }

@@ -212,7 +212,7 @@ test('a new run waits for the pods of a worker pool that was just deleted', asyn
   await kubectl('delete workerpool blue');
   await kubectl('create -f -', run('renamed'));
   const { conditions } = await lab.untilState('renamed', 'WaitingForRelease');
-  expect(conditions![0]!.message).toMatch(/WorkerPool blue .* was deleted, and 1 older pod can still take tasks/);
+  expect(conditions![0]!.message).toMatch(/WorkerPool blue was deleted, and 1 of its pods can still take tasks/);
   await setFinalizers([]);
   await lab.untilState('renamed', 'Succeeded');
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { PoolReleases } from '#core/pools/releases/older-pods.ts';
+import { deletedRelease, type PoolReleases } from '#core/pools/releases/older-pods.ts';
 import { mustWithdrawBefore } from '#core/pools/releases/release-failure.ts';
 import { judgeReleases, withNewReleases } from '#core/pools/releases/release-wait.ts';
 import { senderAmong } from '#core/pools/releases/workflow-sender.ts';
@@ -86,6 +86,14 @@ describe('a workflow run that waits for its worker pool to roll out release B in
   test('starts if the pool is deleted', () => {
     const context = { policy: 'Required', nowMs: startMs } as const;
     expect(judgeReleases(withNewReleases([], [pool()], context), () => undefined, context).wait).toBeUndefined();
+  });
+
+  test('names the deleted pool, and no rollout, while pods of that pool remain', () => {
+    const deleted = pool({ ...on(''), pods: [{ release: deletedRelease, isReady: true }] });
+    const context = { policy: 'Preferred', nowMs: startMs } as const;
+    expect(judgeReleases(withNewReleases([], [deleted], context), () => deleted, context).wait?.message).toBe(
+      'the run waits, because WorkerPool shop was deleted, and 1 of its pods can still take tasks',
+    );
   });
 
   test("keeps waiting for a healthy pool's rollout when the release of another pool fails", () => {
