@@ -105,9 +105,8 @@ function RunDiagnosis({ workflow }: { readonly workflow: Workflow }) {
   const { status = {}, metadata } = workflow;
   const state = status.state ?? 'Pending';
   const liveLists = useObservable(lists);
-  const why = isOutcomeShown(status)
-    ? whyInterrupted(workflow)
-    : whyWorkflow(workflow, diagnosisContextIn(metadata.namespace, liveLists));
+  const around = diagnosisContextIn(metadata.namespace, liveLists);
+  const why = isOutcomeShown(status) ? whyInterrupted(workflow, around) : whyWorkflow(workflow, around);
   if (why === undefined) return null;
   const tone = why.cause !== undefined || isRunBlocked(status) ? 'held' : stateStyleOf(state).tone;
   return (

@@ -28,7 +28,11 @@ import { mayRunAgain } from './next-round.ts';
  * also names the cause there.
  */
 export function whyWorkflow(workflow: Workflow, around: WhyContext = {}): Why {
-  const why = combineWhys([whyByStatus(workflow, around), whyInterrupted(workflow), whySignalDropped(workflow)]);
+  const why = combineWhys([
+    whyByStatus(workflow, around),
+    whyInterrupted(workflow, around),
+    whySignalDropped(workflow),
+  ]);
   const isLive = conditionOf(workflow, 'Succeeded')?.status === 'Unknown';
   return isLive && isStale(workflow.metadata, around) ? asLastReported(why) : why;
 }
