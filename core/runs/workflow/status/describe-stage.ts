@@ -11,8 +11,13 @@ export interface ShownStage {
   readonly counts: readonly { readonly name: StageCountName; readonly text: string }[];
 }
 
+type CountFormat = (count: number) => string;
+
 /** Returns the stages by the paths of their elements in the spec. An element without an entry has unknown counts. */
-export function shownStagesOf({ stages, steps = [] }: WorkflowStatus): ReadonlyMap<string, ShownStage> {
+export function shownStagesOf(
+  { stages, steps = [] }: WorkflowStatus,
+  format: CountFormat = String,
+): ReadonlyMap<string, ShownStage> {
   // Up to 0.11.0, a status has no stages, and calls an inner map `Skipped` if it was skipped for a single outer item.
   if (stages === undefined)
     return new Map(steps.filter(hasRunDespiteSkips).map(({ path }) => [path, { state: 'Succeeded', counts: [] }]));
@@ -21,7 +26,9 @@ export function shownStagesOf({ stages, steps = [] }: WorkflowStatus): ReadonlyM
     stages.map((stage) => {
       const { path, state, task, signal } = stage;
       const isMap = task === undefined && signal === undefined;
-      const counts = isMap ? [...countsOf(byPath.get(`${path}.map`)), ...outerCountsOf(stage)] : countsOf(stage);
+      const counts = isMap
+        ? [...countsOf(byPath.get(`${path}.map`), format), ...outerCountsOf(stage, format)]
+        : countsOf(stage, format);
       // The only task of a map has this path also if the spec has it in `each`.
       return [path.endsWith('.map') ? `${path}.each` : path, { state, counts }];
     }),
@@ -36,18 +43,18 @@ export function formatStageCounts({ counts }: ShownStage): string {
   return counts.map(({ text }) => text).join(', ');
 }
 
-function countsOf(stage: StageStatus | undefined): ShownStage['counts'] {
+function countsOf(stage: StageStatus | undefined, format: CountFormat): ShownStage['counts'] {
   return stageCountNames.flatMap((name) => {
     const count = stage?.[name];
-    return count === undefined ? [] : { name, text: `${count.toLocaleString('en')} ${name}` };
+    return count === undefined ? [] : { name, text: `${format(count)} ${name}` };
   });
 }
 
 /** The steps within an inner map cannot count the outer items for which it has not begun. */
-function outerCountsOf(map: StageStatus): ShownStage['counts'] {
+function outerCountsOf(map: StageStatus, format: CountFormat): ShownStage['counts'] {
   return (['skipped', 'waiting'] as const).flatMap((name) => {
     const count = map[name];
     if (count === undefined) return [];
-    return { name, text: `${name} for ${count.toLocaleString('en')} outer ${count === 1 ? 'item' : 'items'}` };
+    return { name, text: `${name} for ${format(count)} outer ${count === 1 ? 'item' : 'items'}` };
   });
 }

@@ -4,7 +4,7 @@ import { limits } from '#core/base/limits.ts';
 import type { GraphElement, GraphRole } from '#core/runs/canvas/graph-element.ts';
 import type { StepStatus, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
 import { shownStagesOf, type ShownStage } from '#core/runs/workflow/status/describe-stage.ts';
-import type { ProgressCounts } from '../../text/counts.ts';
+import { formatCount, type ProgressCounts } from '../../text/counts.ts';
 import { hasEnded } from '../../text/state-styles.ts';
 
 /** The state of a graph element. Anything but a single task also has the counts of its tasks. */
@@ -67,7 +67,7 @@ export function elementStatusesOf(root: GraphElement, status: WorkflowStatus): R
   };
   const statuses = new Map<string, ElementStatus>();
   const context = { rows, tallies, rest };
-  const stages = shownStagesOf(status);
+  const stages = shownStagesOf(status, formatCount);
   const visit = (element: GraphElement, parentState: string): void => {
     if (handlerRoles.has(element.role)) recordHandlerStatus(element, handlerState, statuses);
     else {

@@ -149,6 +149,12 @@ describe('the tree that `kubectl arpeggio` shows for a workflow run', () => {
     },
   );
 
+  test('writes the counts of a stage without separators, like the progress of the run', () => {
+    const stages = [{ id: 2, path: 'spec.map.each.chain[0]', task: 'load', state: 'Succeeded', succeeded: 1_514 }];
+    const spec = { map: { range: 1_514, each: { chain: [{ task: 'load' }, { task: 'save' }] } } };
+    expect(view(workflow(spec, { state: 'Succeeded', stages }), []).join('\n')).toContain('1514 succeeded');
+  });
+
   test('marks the slowest step', () => {
     const task = { workflow: 'nightly', attempt: 0, task: 'load' };
     const tasks = [
