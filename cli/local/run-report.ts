@@ -1,6 +1,6 @@
 // Prints the final report of `arpeggio run`: the result on stdout, and the outcome with failures and tracebacks on
 // stderr. Also chooses the exit code.
-import { plainLine, plainText } from '#core/base/plain-text.ts';
+import { plainLine, plainText, readableJson } from '#core/base/plain-text.ts';
 import { parsePythonJson } from '#core/base/python-json.ts';
 import type { JsonText } from '#core/base/json-text.ts';
 import type { StepFailure, WorkflowStatus } from '#core/resources/workflow/workflow-status.ts';
@@ -47,7 +47,7 @@ function codeOf({ state }: WorkflowStatus): ExitCode {
 function outputText(output: Output, result: JsonText | undefined, status: WorkflowStatus): string | undefined {
   if (output === 'status') return JSON.stringify(status, undefined, 2);
   if (result === undefined) return undefined;
-  return (output === 'text' ? bareText(parsePythonJson(result)) : undefined) ?? result;
+  return (output === 'text' ? bareText(parsePythonJson(result)) : undefined) ?? readableJson(result);
 }
 
 /**

@@ -1,4 +1,5 @@
 // Sanitizes untrusted text, such as task errors and logs, so that it cannot control a terminal or hide characters.
+import { shorten } from './truncate.ts';
 
 /** Terminal escape sequences: colours, links, titles, cursor movements. */
 const escapeSequences =
@@ -28,6 +29,24 @@ export function plainLine(text: string): string {
  */
 export function plainJson(text: string): string {
   return text.replace(/[\x7f-\x9f\u2028-\u202e\u2066-\u2069]/g, unicodeEscape);
+}
+
+/** An escaped backslash, or the escapes of one character outside ASCII. */
+const jsonEscapes = /\\\\|\\u[dD][89abAB][\da-fA-F]{2}\\u[dD][c-fC-F][\da-fA-F]{2}|\\u(?!00[0-7])[\da-fA-F]{4}/g;
+/** The two joiners are invisible too, but Persian, Indic scripts and emoji need them. */
+const staysEscaped = /(?![\u200c\u200d])[\p{C}\p{Zl}\p{Zp}\\]/u;
+
+/**
+ * Prepares stored JSON for people, and truncates it. Python escapes every character outside ASCII, so the visible ones
+ * are decoded. The text is not parsed, so numbers keep their digits.
+ */
+export function readableJson(text: string, maxCharacters = Infinity): string {
+  // An escape has six characters, so the rest of a long text would be truncated anyway.
+  const decoded = text.slice(0, 6 * (maxCharacters + 2)).replace(jsonEscapes, (escape) => {
+    const character = JSON.parse(`"${escape}"`) as string;
+    return staysEscaped.test(character) ? escape : character;
+  });
+  return shorten(decoded, maxCharacters);
 }
 
 function unicodeEscape(character: string): string {

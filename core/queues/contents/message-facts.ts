@@ -1,6 +1,6 @@
 // Extracts the fields that the data API shows of a raw Celery message: task name, id, arguments, priority and times.
 // Tolerates malformed and truncated messages.
-import { shorten } from '#core/base/truncate.ts';
+import { readableJson } from '#core/base/plain-text.ts';
 import { fieldsOf, stringOf } from '#core/base/json-fields.ts';
 import { decodeTaskMessage, type Inflate } from '#core/celery/decode-task-message.ts';
 import { realTaskNameOf } from '#core/celery/values/large-value.ts';
@@ -59,8 +59,8 @@ function argumentsOf(
   if (decoded?.ok !== true) return { args: undefined, kwargs: undefined };
   const { argsText, kwargsText } = decoded.value;
   return {
-    args: shorten(argsText, maxCharacters),
-    kwargs: shorten(kwargsText, maxCharacters),
+    args: readableJson(argsText, maxCharacters),
+    kwargs: readableJson(kwargsText, maxCharacters),
     hasErrbacks: hasErrbacks(decoded.value),
   };
 }

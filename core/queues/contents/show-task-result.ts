@@ -1,5 +1,6 @@
 // Converts an entry of Celery's result backend into a TaskResult object of the data API, and defines its columns in
 // `kubectl get`.
+import { readableJson } from '#core/base/plain-text.ts';
 import { shorten } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { isoOf } from '#core/base/iso-date.ts';
@@ -58,7 +59,7 @@ function outcomeOf(result: StoredResult, maxCharacters: number): Partial<TaskRes
   return {
     state,
     ...defined({
-      result: error === undefined ? shorten(neutralizeReferences(result.resultText), maxCharacters) : undefined,
+      result: error === undefined ? readableJson(neutralizeReferences(result.resultText), maxCharacters) : undefined,
       hasArrays: hasInlineValue(result.resultText) || undefined,
       error: error && shorten(error, maxCharacters),
       traceback: traceback === null ? undefined : shorten(traceback, maxCharacters),

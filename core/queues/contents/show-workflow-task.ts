@@ -1,6 +1,7 @@
 // Converts the state of one task of a run into a WorkflowTask object of the data API, with its times, error and result,
 // and defines its columns in `kubectl get`.
 import { memberAndPassOf } from '#core/runs/workflow/status/item-path.ts';
+import { readableJson } from '#core/base/plain-text.ts';
 import { shorten } from '#core/base/truncate.ts';
 import { defined } from '#core/base/defined.ts';
 import { formatDuration } from '#core/base/format-duration.ts';
@@ -124,8 +125,10 @@ function resultAndTracebackOf(
 ): Pick<Outcome, 'result' | 'traceback'> {
   const traceback = stored?.traceback ?? decodeString(decodedFailure?.traceback);
   const result = stored?.status === 'SUCCESS' ? stored.resultText : undefined;
-  const cut = (text: string | undefined): string | undefined => text && shorten(text, maxCharacters);
-  return defined({ result: cut(result), traceback: cut(traceback) });
+  return defined({
+    result: result && readableJson(result, maxCharacters),
+    traceback: traceback && shorten(traceback, maxCharacters),
+  });
 }
 
 export const workflowTaskColumns: readonly Column<WorkflowTask>[] = [

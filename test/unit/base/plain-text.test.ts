@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { plainLine, plainText } from '#core/base/plain-text.ts';
+import { plainLine, plainText, readableJson } from '#core/base/plain-text.ts';
 
 describe('untrusted text that is prepared for display', () => {
   test.each([
@@ -25,5 +25,25 @@ describe('untrusted text that is prepared for display', () => {
 
   test('is joined into one line where only one line is available', () => {
     expect(plainLine('a \r\n  b\tc\u2028d')).toBe('a b c d');
+  });
+});
+
+describe('stored JSON that is prepared for display', () => {
+  test('shows escaped characters of any language', () => {
+    expect(readableJson('"\\u00E9\\u6587\\ud83d\\ude00\\\\\\u00e9\\u200c"')).toBe('"é文😀\\\\é\u200c"');
+  });
+
+  test.each([
+    ['control characters', '\\u001b\\u007f\\u009b\\u2028\\u2029'],
+    ['bidirectional and invisible characters', '\\u202e\\u2066\\u200f\\u061c\\u200b\\udb40\\udc41'],
+    ['a lone surrogate', '\\udc80'],
+    ['a quote and a backslash', '\\u0022\\u005c'],
+    ['text that only looks like an escape', '\\\\u6587'],
+  ])('keeps the escapes of %s', (_what, text) => {
+    expect(readableJson(`"${text}"`)).toBe(`"${text}"`);
+  });
+
+  test('is truncated by its characters, not by the length of their escapes', () => {
+    expect(readableJson(`"${'\\u6587'.repeat(20)}"`, 10)).toBe(`"${'文'.repeat(9)}…`);
   });
 });

@@ -1,6 +1,6 @@
 // Lists the items that one member of a map processes (one item, or a chunk or batch), so that users can see which input
 // a task failed on.
-import { truncateText } from '#core/base/truncate.ts';
+import { readableJson } from '#core/base/plain-text.ts';
 import { neutralizeReferences } from '#core/celery/values/large-value.ts';
 import { type MapStep, type PlanStep, itemMapOf } from '#core/runs/canvas/plan.ts';
 import type { MapItemView } from '#core/resources/queue-contents/workflow-task.ts';
@@ -30,7 +30,7 @@ export function itemsWithValues(view: View, { step, member }: InMap, maxCharacte
   if (plan.sent !== undefined && map.over.from === 'Range') return indexes.map((index) => ({ index }));
   return indexes.map((index) => {
     const text = neutralizeReferences(requireText(items.item(index)));
-    return { index, value: text.length <= maxCharacters ? text : `${truncateText(text, maxCharacters)}…` };
+    return { index, value: readableJson(text, maxCharacters) };
   });
 }
 
