@@ -1,1 +1,1 @@
-"""Checks and measures the NVIDIA GPUs of a pod. Only pools with such an accelerator import this package."""
+"""Checks and measures the NVIDIA GPUs of a pod. Other pools import only the check for a dead CUDA context."""
