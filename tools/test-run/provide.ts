@@ -44,6 +44,7 @@ const providers: Readonly<Record<ProvisionName, () => Promise<unknown>>> = {
   VitePress: async () => (await import('../site/build-site.ts')).installSiteGenerator(),
   Flower: async () => (await import('../../test/support/celery/flower.ts')).provideFlower(),
   'Helm 3': async () => (await import('../../test/support/kubernetes/helm-3.ts')).helm3Folder(),
+  PyTorch: async () => (await import('../../test/support/python/pytorch.ts')).pythonWithPyTorch(),
 };
 
 const REPORT_AFTER_MS = 5_000;

@@ -34,6 +34,7 @@ const LISTS = [
     { name: 'VitePress', neededBy: ['integration'], isForFullRun: true },
     { name: 'Flower', neededBy: ['integration'] },
     { name: 'Helm 3', neededBy: ['integration'], isForFullRun: true },
+    { name: 'PyTorch', neededBy: ['gpu', 'integration'], isForFullRun: true },
   ],
 ] as const;
 
