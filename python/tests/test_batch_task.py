@@ -16,7 +16,7 @@ from celery.exceptions import Ignore, ImproperlyConfigured, MaxRetriesExceededEr
 
 from arpeggio_celery import BatchTask
 from arpeggio_launcher.app_reports.app_description import describe, sample_call_of
-from arpeggio_launcher.batching import batch_job
+from arpeggio_launcher.batching import batch_job, call_variables
 from arpeggio_launcher.batching.batch_keys import batch_key_of
 from arpeggio_launcher.batching.calls import defer_postrun, skip_repeated_prerun
 from arpeggio_launcher.batching.journal import Journal
@@ -205,6 +205,18 @@ def test_calls_whose_before_start_sets_different_variables_share_no_run():
             owner.set([args[0] % 2])
 
     assert run_batch(lambda items: owner.get() * len(items), [1, 2, 3], base=OfOwner) == ([1, 0, 1], [[1, 3], [2]])
+
+
+def test_a_call_keeps_its_thread_local_tenant_if_an_earlier_task_had_left_the_same_one(monkeypatch):
+    monkeypatch.setattr(call_variables, '_attributes', {})
+    monkeypatch.setattr(session, 'tenant_id', 1, raising=False)
+
+    class OfTenant(BatchTask):
+        def before_start(self, task_id, args, kwargs):
+            session.tenant_id = args[0]
+
+    results, _ = run_batch(lambda items: [session.tenant_id] * len(items), [1, 1, 2, 2], base=OfTenant)
+    assert results == [1, 1, 2, 2]
 
 
 def test_a_run_has_what_task_prerun_sets_also_if_the_receiver_skips_the_runs_own_signal():

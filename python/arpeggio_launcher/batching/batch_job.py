@@ -109,6 +109,8 @@ class BatchJob:
                 groups.append((effect, [call]))
             else:
                 group.append(call)
+        for variables in filter(None, (call.variables for call in self._calls)):
+            variables.add_untraced()
         if len(groups) > 1:
             self._journal.add('split')
             _explain_groups(self._task.name)

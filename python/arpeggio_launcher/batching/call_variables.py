@@ -31,8 +31,9 @@ class Attribute(NamedTuple):
             vars(self.owner)[self.name] = value
 
 
-# By task and hook, the attributes that it has ever set. Setting one to the value that it has leaves no trace.
-_attributes: dict[tuple[str, str], set[Attribute]] = {}
+# By task and hook, the attributes that it has ever changed, with their values before that. Setting one to the value
+# that it has leaves no trace.
+_attributes: dict[tuple[str, str], Values] = {}
 
 
 class CallVariables:
@@ -40,6 +41,7 @@ class CallVariables:
         self._context = contextvars.copy_context()
         self.of_prerun: Values = {}
         self.of_before_start: Values = {}
+        self._watched: dict[tuple[str, str], Values] = {}
 
     def run(self, function: Callable[..., Any], *args: Any, **kwargs: Any) -> Any:
         for values in (self.of_prerun, self.of_before_start):
@@ -48,15 +50,22 @@ class CallVariables:
 
     def watch(self, values: Values, name: tuple[str, str], hook: Callable[[], object]) -> None:
         """Call it within `run`. Adds what the hook sets to `values`."""
+        self._watched[name] = values
         variables, before = self._context.copy(), [(each, dict(vars(each))) for each in _thread_locals()]
         try:
             hook()
         finally:
-            known = _attributes.setdefault(name, set())
+            known = _attributes.setdefault(name, {})
             for owner, old in before:
-                known.update(Attribute(owner, key) for key, x in vars(owner).items() if old.get(key, UNSET) is not x)
+                for key in [key for key, x in vars(owner).items() if old.get(key, UNSET) is not x]:
+                    known.setdefault(Attribute(owner, key), old.get(key, UNSET))
             values.update({key: key.get(UNSET) for key in list(known)})
             values.update({key: x for key, x in self._context.items() if variables.get(key, UNSET) is not x})
+
+    def add_untraced(self) -> None:
+        """Adds the attributes that only a later call's hook has changed. This call would otherwise see its values."""
+        for name, values in self._watched.items():
+            values.update({key: old for key, old in list(_attributes[name].items()) if key not in values})
 
 
 def assign(values: Values) -> None:
